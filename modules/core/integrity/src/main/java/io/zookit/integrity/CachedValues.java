@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class CachedValues implements ValueStore {
     /** The values that may be outdated on disk, besides a commit floor above 0. {@link PositionRecorder} has its own rule. */
     private static final Set<String> DEFERRABLE = Set.of(
-            StoredValue.MEMBERSHIP_SETTLED.key(), StoredValue.CLIENT_DEMAND.key(), StoredValue.VOTER_LIMITS.key());
+            StoredValue.EPOCH_IDS.key(),
+            StoredValue.MEMBERSHIP_SETTLED.key(),
+            StoredValue.CLIENT_DEMAND.key(),
+            StoredValue.VOTER_LIMITS.key());
 
     private final ValueStore stored;
     private final Map<String, byte[]> cache = new ConcurrentSkipListMap<>();

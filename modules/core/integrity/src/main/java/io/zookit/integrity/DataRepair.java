@@ -220,6 +220,7 @@ public final class DataRepair implements AutoCloseable {
         kept.put(
                 StoredValue.COMMITTED.key(),
                 new CommitMark(committed, origin).text().getBytes(UTF_8));
+        kept.put(StoredValue.EPOCH_IDS.key(), values.epochIds().text().getBytes(UTF_8));
         awaitRepair(kept);
     }
 
@@ -429,8 +430,8 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /**
-     * Declares that the server is standalone. If its data was once a member's, a fork marker is then stored before the first
-     * client write, so that no leader discards that write. Call before the server accepts clients.
+     * Declares that the server is standalone. If its data was once a member's, the run is then recorded before its first
+     * transaction, and a fork marker before its first client write, so that no leader discards that write. Call before the server accepts clients.
      */
     public void runsStandalone() {
         log().markNextWrite();

@@ -28,8 +28,6 @@ final class TrackedLog implements TransactionLog {
     /** Whether this run has been recorded in the stored branches. */
     private boolean hasBranch;
 
-    private String forkAtStartup = "";
-
     TrackedLog(Supplier<ActiveData> data) {
         this.data = data;
     }
@@ -71,22 +69,20 @@ final class TrackedLog implements TransactionLog {
     /** See {@link DataRepair#runsStandalone}. */
     synchronized void markNextWrite() {
         MemberRecordStore values = data.get().values().record();
-        forkAtStartup = values.forkMarker();
         hasBranch = false;
         // Only the data of a former member can fork.
         marksNextWrite = values.wasMember();
     }
 
-    /** Records this run's first write. Its branch starts there, or at its first transaction if an earlier run has forked the history. */
+    /** Records this run's first transaction, and its first write. */
     private void markFork(long zxid, ByteBuffer record) {
         MemberRecordStore values = data.get().values().record();
-        boolean isMarked = Fork.parse(forkAtStartup, zxid) != Fork.NONE;
         boolean isWrite = ClientWrites.isWrite(record);
-        if (!isWrite && (hasBranch || !isMarked)) {
+        if (hasBranch && !isWrite) {
             return;
         }
         marksNextWrite = !isWrite;
-        if (!isMarked) {
+        if (isWrite && Fork.parse(values.forkMarker(), zxid) == Fork.NONE) {
             values.saveFork(Fork.STANDALONE, zxid);
         }
         Branches stored = values.branches();

@@ -30,7 +30,7 @@ class CachedValuesTest {
     @ParameterizedTest
     @EnumSource(StoredValue.class)
     void onlyAValueThatMayBeOutdatedOutlivesAFailedWrite(StoredValue value) {
-        Set<String> deferrable = Set.of("committed", "membershipSettled", "clientDemand", "voterLimits");
+        Set<String> deferrable = Set.of("committed", "epochIds", "membershipSettled", "clientDemand", "voterLimits");
         fillDisk();
         if (!deferrable.contains(value.key())) {
             assertThrows(StorageException.class, () -> values.put(value.key(), "5 7".getBytes(UTF_8)));

@@ -93,7 +93,7 @@ class DataRepairTest {
             }
         }
         assertEquals(
-                List.of(first + 1, first + 2),
+                List.of(first, first + 1, first + 2),
                 Branches.parse(original.text("branches")).all().stream()
                         .map(Branches.Branch::firstZxid)
                         .toList());

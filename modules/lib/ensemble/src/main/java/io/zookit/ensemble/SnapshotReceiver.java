@@ -104,13 +104,12 @@ final class SnapshotReceiver implements Incoming {
         }
     }
 
-    /** Stores the snapshot's membership before the snapshot becomes durable, because a crash may occur in between. */
+    /**
+     * Stores the snapshot's membership, and waits for the earlier writes of values, before the snapshot becomes durable. A crash may
+     * occur in between.
+     */
     private void storeMembership(@Nullable Membership members) {
-        if (members == null) {
-            link.proceed();
-        } else {
-            bridge.settle(node -> node.snapshotMembers(members), link::proceed);
-        }
+        bridge.settle(members == null ? node -> {} : node -> node.snapshotMembers(members), link::proceed);
     }
 
     /** Parses the config znode. Invalid content, which only a direct write by a superuser can produce, is ignored. */

@@ -122,6 +122,7 @@ final class StateTransfer {
 
     /** Resumes the waiting transfers after the replica has taken a snapshot. */
     void snapshotTaken() {
+        bridge.snapshotTaken();
         damaged.clear();
         retryWaiting();
     }

@@ -3,6 +3,7 @@ package io.zookit.ensemble;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.wire.Branches;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.Unsynced;
 import io.zookit.zab.ZabNode;
@@ -11,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the storage operations that the Zab state machine requests, in the order in which they were requested. The
@@ -35,6 +37,9 @@ final class StorageBridge implements StorageEffects {
 
     /** The event for the node once the replica has rebuilt its state. */
     private Consumer<ZabNode> afterReload = ZabNode::stateReloaded;
+
+    /** The list that the node has last saved. */
+    private EpochIds epochIds = EpochIds.NONE;
 
     private volatile boolean hasFailed;
 
@@ -104,6 +109,32 @@ final class StorageBridge implements StorageEffects {
     }
 
     @Override
+    public void saveEpochIds(EpochIds ids) {
+        epochIds = ids;
+        if (ids.isEmpty()) {
+            store(() -> {
+                values.cancel(ValueWriter.Value.EPOCH_IDS);
+                history.values().saveEpochIds(ids, 0);
+            });
+        } else {
+            storeSnapshotZxid(
+                    ValueWriter.Value.EPOCH_IDS, zxid -> history.values().saveEpochIds(ids, zxid));
+        }
+    }
+
+    /** Saves the epoch ids again, because a purge may soon delete the snapshot that they name. */
+    void snapshotTaken() {
+        if (!epochIds.isEmpty()) {
+            saveEpochIds(epochIds);
+        }
+    }
+
+    @Override
+    public byte @Nullable [] read(long zxid) {
+        return history.recordAt(zxid);
+    }
+
+    @Override
     public void saveCommitted(long zxid, long origin) {
         if (zxid == 0) {
             // The history is about to be discarded, and the old floor must not outlive it.
@@ -156,8 +187,10 @@ final class StorageBridge implements StorageEffects {
     @Override
     public void setDataAside() {
         keptZxid = 0;
+        epochIds = EpochIds.NONE;
         values.cancel(ValueWriter.Value.COMMIT_FLOOR);
         store(() -> {
+            values.cancel(ValueWriter.Value.EPOCH_IDS);
             values.cancel(ValueWriter.Value.SETTLED_MEMBERSHIP);
             history.clearFallback();
             replica.setDataAside();

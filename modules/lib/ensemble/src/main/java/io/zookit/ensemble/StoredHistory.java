@@ -79,6 +79,7 @@ public final class StoredHistory {
     /** Like {@link #read(EmptyVote)}, with the memberships that {@link StoredMembership} has recovered. */
     StoredState read(EmptyVote emptyVote, KnownMemberships memberships, @Nullable Membership proposed) {
         History history = history();
+        long origin = origin();
         Fork fork = Fork.parse(values.forkMarker(), history.lastZxid());
         return new StoredState(
                 values.acceptedEpoch(),
@@ -87,11 +88,13 @@ public final class StoredHistory {
                 emptyVote,
                 values.unsynced(),
                 committedZxid(),
-                origin(),
+                origin,
                 WrittenZnodes.firstWriteZxid(storage),
                 // The file initialize is the operator's decision that this server votes again.
                 fork == Fork.CONFLICT && emptyVote == EmptyVote.ALWAYS ? Fork.STANDALONE : fork,
                 values.branches(),
+                new StoredEpochIds(storage.snapshots().zxids(), values, this::recordAt).of(history, origin),
+                new SessionRuns(storage, values).keptZxid(history),
                 memberships,
                 proposed);
     }
@@ -130,13 +133,29 @@ public final class StoredHistory {
 
     private long originOfLog() {
         try (LogReader reader = storage.log().read(0)) {
-            if (!reader.next() || !Zxid.follows(reader.zxid(), 0)) {
-                return HistoryOrigin.UNKNOWN;
-            }
-            byte[] first = new byte[reader.record().remaining()];
-            reader.record().duplicate().get(first);
-            return HistoryOrigin.of(first);
+            return reader.next() && Zxid.follows(reader.zxid(), 0)
+                    ? HistoryOrigin.of(copyOf(reader))
+                    : HistoryOrigin.UNKNOWN;
         }
+    }
+
+    /** Returns the logged transaction with a zxid, or {@code null} if the log does not have it or cannot be read there. */
+    byte @Nullable [] recordAt(long zxid) {
+        try (LogReader reader = storage.log().read(zxid - 1)) {
+            return reader.next() && reader.zxid() == zxid ? copyOf(reader) : null;
+        } catch (StorageException unreadable) {
+            LOG.warn(
+                    "Cannot compare the transaction {} with those of other members: {}",
+                    Zxid.text(zxid),
+                    unreadable.getMessage());
+            return null;
+        }
+    }
+
+    private static byte[] copyOf(LogReader reader) {
+        byte[] record = new byte[reader.record().remaining()];
+        reader.record().duplicate().get(record);
+        return record;
     }
 
     /**
@@ -222,13 +241,15 @@ public final class StoredHistory {
 
     /**
      * Completes a snapshot installation that a crash interrupted after the leader's snapshot was stored but before the
-     * old log was emptied. Call before the log thread starts.
+     * old log was emptied. Also deletes the snapshots of the {@link SessionRuns} that the node will discard. Call before the log
+     * thread starts, and before the membership is recovered.
      */
     public void finishInstallation() {
         long last = storage.log().lastZxid();
         if (last != 0 && last < newestSnapshot() && isIntact(newestSnapshot())) {
             retireLog(newestSnapshot());
         }
+        new SessionRuns(storage, values).deleteSnapshots();
     }
 
     /**

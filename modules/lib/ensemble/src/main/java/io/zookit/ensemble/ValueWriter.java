@@ -14,6 +14,7 @@ final class ValueWriter {
     /** The values that are written in the background. */
     enum Value {
         COMMIT_FLOOR,
+        EPOCH_IDS,
         SETTLED_MEMBERSHIP
     }
 

@@ -21,6 +21,8 @@ import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.mapdb.MapdbStorageProvider;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
+import io.zookit.wire.Branches;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.Unsynced;
@@ -201,6 +203,60 @@ class StoredHistoryTest {
             writer.end(null);
         }
         assertTrue(history.hasWrittenZnodes());
+    }
+
+    @Test
+    void theLogSuppliesTheEpochIds() {
+        appendRange(1, 1, 5);
+        appendRange(3, 1, 2);
+        String id = Long.toHexString(HistoryOrigin.of(new byte[32]));
+        assertEquals(
+                "1:" + id + ":0 3:" + id + ":100000005",
+                storedState().epochIds().text());
+    }
+
+    @Test
+    void savedEpochIdsApplyOnlyWhileTheHistoryContinuesTheirSnapshot() {
+        writeSnapshot(Zxid.of(2, 4));
+        appendRange(2, 5, 9);
+        history.values().saveEpochIds(EpochIds.parse("1:a:0 2:b:100000005 3:c:200000009"), Zxid.of(2, 4));
+        writeSnapshot(Zxid.of(2, 7));
+        assertEquals("1:a:0 2:b:100000005", storedState().epochIds().text());
+
+        history.saveCommitted(Zxid.of(2, 7), 0xf);
+        assertEquals(EpochIds.NONE, storedState().epochIds(), "the history has another origin");
+        history.saveCommitted(Zxid.of(2, 7), 0xa);
+
+        writeSnapshot(Zxid.of(2, 20));
+        history.finishInstallation();
+        assertEquals(EpochIds.NONE, storedState().epochIds(), "a leader's snapshot has replaced the history");
+    }
+
+    @Test
+    void aStandaloneRunWithoutWritesIsDiscardedWithItsSnapshots() {
+        history.saveEpochs(1, 1);
+        appendRange(1, 1, 5);
+        writeSnapshot(Zxid.of(1, 5));
+        append(Zxid.of(1, 6), new Txn.CreateSession(4_000));
+        writeSnapshot(Zxid.of(1, 6));
+        history.values().saveBranches(Branches.parse("a:100000006-1ffffffffs"));
+
+        history.finishInstallation();
+        assertEquals(Zxid.of(1, 5), storedState().keptZxid());
+        assertEquals(Zxid.of(1, 5), storedState().committedZxid());
+
+        history.saveEpochs(2, 2);
+        assertEquals(Zxid.of(1, 6), storedState().keptZxid(), "a quorum may have adopted the run");
+    }
+
+    @Test
+    void aWriteAfterAStandaloneRunIsKept() {
+        history.saveEpochs(1, 1);
+        appendRange(1, 1, 5);
+        append(Zxid.of(1, 6), new Txn.CreateSession(4_000));
+        history.values().saveBranches(Branches.parse("a:100000006-1ffffffffs"));
+        append(Zxid.of(1, 7), new Txn.Delete(OpCode.DELETE, "/a"));
+        assertEquals(Zxid.of(1, 7), storedState().keptZxid());
     }
 
     private void append(long zxid, Txn txn) {

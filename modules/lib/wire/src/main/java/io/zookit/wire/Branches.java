@@ -62,12 +62,28 @@ public record Branches(List<Branch> all) {
 
     /** Ends the previous run, and adds one that starts with a transaction. */
     public Branches withRun(long zxid, ByteBuffer record) {
-        CRC32C id = new CRC32C();
-        id.update(record.duplicate());
         List<Branch> next = new ArrayList<>(upTo(zxid - 1).all);
         next.add(new Branch(
-                id.getValue(), zxid, Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX), ClientWrites.isWrite(record)));
+                idOf(record), zxid, Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX), ClientWrites.isWrite(record)));
         return new Branches(List.copyOf(next.subList(Math.max(0, next.size() - COUNT_MAX), next.size())));
+    }
+
+    /** Returns the id of a run that starts with a transaction. */
+    public static long idOf(ByteBuffer record) {
+        CRC32C id = new CRC32C();
+        id.update(record.duplicate());
+        return id.getValue();
+    }
+
+    /** Returns the zxid at which a history would end without its last runs, as far as those have no client write. */
+    public long beforeRunsWithoutWrites(long lastZxid) {
+        long zxid = lastZxid;
+        for (int i = all.size() - 1;
+                i >= 0 && !all.get(i).hasWrites && all.get(i).contains(zxid);
+                i--) {
+            zxid = all.get(i).firstZxid - 1;
+        }
+        return zxid;
     }
 
     /** Records a client's write in the run that contains its zxid. */

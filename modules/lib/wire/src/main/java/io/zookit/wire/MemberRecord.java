@@ -3,6 +3,7 @@ package io.zookit.wire;
 import static io.zookit.wire.StoredValue.ACCEPTED_EPOCH;
 import static io.zookit.wire.StoredValue.COMMITTED;
 import static io.zookit.wire.StoredValue.CURRENT_EPOCH;
+import static io.zookit.wire.StoredValue.EPOCH_IDS;
 import static io.zookit.wire.StoredValue.MEMBERSHIP;
 import static io.zookit.wire.StoredValue.POSITION;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param currentEpoch the latest epoch in which it has taken part, or 0
  * @param committed {@code null} if the data was written by a server that does not record commits
  * @param forkMarker the stored form of the {@link Fork}, whose meaning depends on the end of the log; or an empty string
+ * @param epochIds as they were last saved. A server that ignores them may have changed the history since
  * @param membership the newer of its two copies, or an empty string
  * @param problems describes each corrupt {@link StoredValue}, by its key. Such a value counts as absent
  */
@@ -29,6 +31,7 @@ public record MemberRecord(
         Unsynced unsynced,
         String forkMarker,
         Branches branches,
+        EpochIds epochIds,
         String membership,
         DurablePosition position,
         Map<String, String> problems) {
@@ -73,6 +76,9 @@ public record MemberRecord(
     /** Returns the values with which a server uses a consistent history as it is, although more was once durable. */
     public Map<String, String> accepting(long lastZxid, boolean isMember) {
         Map<String, String> accepted = new TreeMap<>(Map.of(POSITION.key(), DurablePosition.UNKNOWN.text()));
+        if (!epochIds.isEmpty()) {
+            accepted.put(EPOCH_IDS.key(), "");
+        }
         if (committed != null) {
             accepted.put(COMMITTED.key(), new CommitMark(Math.min(commitFloor(), lastZxid), origin()).text());
         }
@@ -100,6 +106,7 @@ public record MemberRecord(
                         case MEMBERSHIP -> membership;
                         case FORKED,
                                 BRANCHES,
+                                EPOCH_IDS,
                                 MEMBERSHIP_COPY,
                                 MEMBERSHIP_SETTLED,
                                 POSITION,

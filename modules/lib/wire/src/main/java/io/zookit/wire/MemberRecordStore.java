@@ -4,6 +4,7 @@ import static io.zookit.wire.StoredValue.ACCEPTED_EPOCH;
 import static io.zookit.wire.StoredValue.BRANCHES;
 import static io.zookit.wire.StoredValue.COMMITTED;
 import static io.zookit.wire.StoredValue.CURRENT_EPOCH;
+import static io.zookit.wire.StoredValue.EPOCH_IDS;
 import static io.zookit.wire.StoredValue.FORKED;
 import static io.zookit.wire.StoredValue.MEMBERSHIP;
 import static io.zookit.wire.StoredValue.MEMBERSHIP_COPY;
@@ -55,6 +56,7 @@ public final class MemberRecordStore {
                 unsynced(),
                 forkMarker(),
                 branches(),
+                epochIds(),
                 newer(text(MEMBERSHIP), text(MEMBERSHIP_COPY)),
                 position(),
                 Map.copyOf(problems));
@@ -84,6 +86,16 @@ public final class MemberRecordStore {
 
     public Branches branches() {
         return Branches.parse(text(BRANCHES));
+    }
+
+    /** See {@link MemberRecord#epochIds}. */
+    public EpochIds epochIds() {
+        return EpochIds.parse(text(EPOCH_IDS));
+    }
+
+    /** Returns whether the epoch ids were saved while a snapshot was the newest one. */
+    public boolean hasEpochIdsOf(long snapshotZxid) {
+        return text(EPOCH_IDS).startsWith(Long.toHexString(snapshotZxid) + " ");
     }
 
     /** Returns the first copy of the membership, or an empty string. A running server keeps both copies equal. */
@@ -124,6 +136,15 @@ public final class MemberRecordStore {
 
     public void saveBranches(Branches branches) {
         save(BRANCHES, branches.text());
+    }
+
+    /** @param snapshotZxid the newest snapshot, or 0 */
+    public void saveEpochIds(EpochIds ids, long snapshotZxid) {
+        if (!ids.isEmpty()) {
+            save(EPOCH_IDS, Long.toHexString(snapshotZxid) + " " + ids.text());
+        } else if (!text(EPOCH_IDS).isEmpty()) {
+            save(EPOCH_IDS, "");
+        }
     }
 
     public void saveMembership(String text) {

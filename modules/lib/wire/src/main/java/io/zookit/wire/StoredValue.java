@@ -16,6 +16,8 @@ public enum StoredValue {
     FORKED("forked", NeededBy.MEMBER, CopiedBy.CONVERSION),
     /** The {@link Branches}. */
     BRANCHES("branches", NeededBy.NONE, CopiedBy.CONVERSION),
+    /** The {@link EpochIds}. They apply only beside the snapshot that the value names, which a conversion replaces. */
+    EPOCH_IDS("epochIds", NeededBy.NONE, CopiedBy.NONE),
     /** Without its membership, a member might not find the others, or might lead alone. */
     MEMBERSHIP("membership", NeededBy.MEMBER_WITHOUT_COPY, CopiedBy.CONVERSION),
     MEMBERSHIP_COPY("membershipCopy", NeededBy.NONE, CopiedBy.CONVERSION),
@@ -81,6 +83,7 @@ public enum StoredValue {
             case UNSYNCED,
                     FORKED,
                     BRANCHES,
+                    EPOCH_IDS,
                     MEMBERSHIP_SETTLED,
                     POSITION,
                     SESSION_SECRET,

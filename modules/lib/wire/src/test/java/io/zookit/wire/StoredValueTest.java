@@ -20,14 +20,14 @@ class StoredValueTest {
     @Test
     void theKeysAreTheReleasedOnesAndTheAcceptedEpochIsReadLast() {
         assertEquals(
-                "currentEpoch committed unsynced forked branches membership membershipCopy membershipSettled durablePosition"
+                "currentEpoch committed unsynced forked branches epochIds membership membershipCopy membershipSettled durablePosition"
                         + " sessionSecret voterLimits clientDemand acceptedEpoch",
                 keys(value -> true));
     }
 
     @Test
     void aConversionKeepsTheHistoryAndARebuildOnlyTheSecret() {
-        assertEquals("membershipSettled", keys(value -> !value.survivesConversion()));
+        assertEquals("epochIds membershipSettled", keys(value -> !value.survivesConversion()));
         assertEquals("sessionSecret", keys(StoredValue::survivesRebuild));
     }
 

@@ -49,6 +49,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
         boolean senderLooking = vote.state() == PeerState.LOOKING;
         boolean senderIsBehind = !wasLooking || vote.round() < election.round();
         return vote.has(VoteFlag.PROBE)
+                || election.mustWarnOfRun(serverId)
                 || (senderLooking && senderIsBehind && members.isVoter(members.self()))
                 || (senderLooking && needsNewerMembership(serverId, vote));
     }

@@ -101,8 +101,7 @@ public final class ZabNode {
         Check.state(!started, "a node is started once");
         started = true;
         clock.advanceTo(nowMillis);
-        storage.stalls().tick();
-        storage.floor().saveIfDue();
+        storage.start();
         effects.electionStarted("this server has started");
         roles.look();
     }

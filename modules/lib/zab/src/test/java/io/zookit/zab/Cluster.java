@@ -3,6 +3,7 @@ package io.zookit.zab;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberInfo;
@@ -153,6 +154,8 @@ final class Cluster {
                     last == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID,
                     Fork.NONE,
                     Branches.NONE,
+                    EpochIds.NONE,
+                    last,
                     memberships,
                     null);
             node = new ZabNode(settings, lines, stored, random.nextLong(), this, this);

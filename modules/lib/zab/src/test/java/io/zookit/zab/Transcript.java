@@ -12,6 +12,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.KnownMemberships;
@@ -247,6 +248,8 @@ final class Transcript implements ZabEffects, StorageEffects {
                 last == 0 ? FirstWrite.NO_ZXID : firstWrite(options.getOrDefault("write", "0/0")),
                 Fork.valueOf(options.getOrDefault("forked", "NONE")),
                 branches(options.getOrDefault("branches", "")),
+                EpochIds.NONE,
+                last,
                 KnownMemberships.NONE,
                 proposed);
         fencing = options.containsKey("fencing");
@@ -345,6 +348,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             return new VoteText(
                             Set.of(),
                             branches(tokens[10]),
+                            EpochIds.NONE,
                             new VotedMembership(membership, KnownMemberships.NONE),
                             null,
                             0)
@@ -356,6 +360,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             return new VoteText(
                             Set.of(),
                             Branches.NONE,
+                            EpochIds.NONE,
                             new VotedMembership(membership, KnownMemberships.NONE),
                             write,
                             number(tokens[10]))

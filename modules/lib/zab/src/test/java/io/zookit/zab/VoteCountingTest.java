@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
@@ -127,6 +128,8 @@ class VoteCountingTest {
                 FirstWrite.UNKNOWN_ZXID,
                 Fork.NONE,
                 Branches.NONE,
+                EpochIds.NONE,
+                last,
                 KnownMemberships.NONE,
                 null);
         NoOpEffects effects = new NoOpEffects();

@@ -4,6 +4,7 @@ import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
 
 import io.zookit.simulator.ScriptedCluster.Builder;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.VotingState;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -85,6 +86,8 @@ final class MembershipScripts {
         stop(cluster, 3);
         startWith(cluster, 3, 1, 3);
         cluster.runFor(ELECTIONS_MILLIS);
+        cluster.require(
+                "I41", "server 3 still abstains", cluster.process(3).node().votingState() == VotingState.CONFLICTING);
         cluster.start(2);
         cluster.eventually(
                 "I41",

@@ -11,7 +11,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.StoredValue;
-import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.wire.Unsynced;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * An ensemble in the simulator whose only faults are those of a script. All invariant checkers run. The seed varies the
@@ -207,13 +208,35 @@ final class ScriptedCluster {
 
     /** Clears the commit floor of a stopped server. ZooKeeper stores none. */
     void clearCommitFloor(long id) {
+        storeValue(id, StoredValue.COMMITTED.key(), CommitMark.NONE.text());
+    }
+
+    /** Replaces a value of a stopped server. */
+    void storeValue(long id, String key, String text) {
         SimulatedServer server = world.server(id);
         try (Storage storage = server.location(world.random).newStorage()) {
             storage.open();
-            String mark = new CommitMark(0, HistoryOrigin.UNKNOWN).text();
-            storage.values().put(StoredValue.COMMITTED.key(), mark.getBytes(StandardCharsets.US_ASCII));
+            storage.values().put(key, text.getBytes(StandardCharsets.US_ASCII));
         }
         server.restore(server.disk().afterKill());
+    }
+
+    /** Marks the data of a stopped server as diverged, so that it waits for a repair. */
+    void markDiverged(long id) {
+        SimulatedServer server = world.server(id);
+        server.replaceDisk(server.disk().afterKill());
+        storeValue(id, StoredValue.UNSYNCED.key(), Unsynced.DAMAGED.text());
+    }
+
+    String storedValue(long id, String key) {
+        return world.server(id).storage().value(key);
+    }
+
+    /** Lets a stopped member log one session as a standalone server, and returns the znodes that it creates. */
+    List<String> runStandalone(long id, int writes) {
+        try (StandaloneRun run = new StandaloneRun(world.server(id), world.random)) {
+            return Stream.generate(run::write).limit(writes).toList();
+        }
     }
 
     /** Gives a server lines with the voters 1 to {@code voters}, for its next start. */

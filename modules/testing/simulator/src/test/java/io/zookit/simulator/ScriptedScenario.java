@@ -61,6 +61,21 @@ public enum ScriptedScenario {
             MembershipScripts::reconfigurationOutlastsUnchangedLines, Mutant.EDITED_LINES_IGNORED, "L24"),
     MEMBER_IS_LEFT_OUT_OF_A_RESTORE(
             MembershipScripts::memberIsLeftOutOfARestore, Mutant.CONFLICT_FORGOTTEN_AT_RESTART, "I41"),
+    RESTORED_MEMBERS_OFFER_A_SNAPSHOT(
+            ForkScripts::restoredMembersOfferASnapshot, Mutant.END_OF_AN_EPOCH_IGNORED, "I43"),
+    RESTORED_MEMBERS_REPEAT_AN_EPOCH(
+            ForkScripts::restoredMembersRepeatAnEpoch, Mutant.EPOCH_IDS_COMPARED_ONLY_UP_TO_THE_FLOOR, "I43"),
+    DAMAGED_MEMBER_MEETS_A_REPEATED_EPOCH(
+            ForkScripts::damagedMemberMeetsARepeatedEpoch, Mutant.REPAIR_IGNORES_THE_EPOCH_IDS, "I43"),
+    STANDALONE_WRITES_MEET_AN_ELECTION(
+            ForkScripts::standaloneWritesMeetAnElection, Mutant.FORKED_CANDIDATE_GETS_VOTES, "I43"),
+    STANDALONE_RUN_ENDS_WITH_THE_EPOCH(
+            ForkScripts::standaloneRunEndsWithTheEpoch, Mutant.MISSING_RUN_NOT_REPORTED, "I43"),
+    STANDALONE_SESSIONS_ARE_DISCARDED(
+            ForkScripts::standaloneSessionsAreDiscarded, Mutant.STANDALONE_SESSIONS_KEPT, "I43"),
+    UNCOMMITTED_WRITE_MEETS_AN_ADOPTED_RUN(
+            ForkScripts::uncommittedWriteMeetsAnAdoptedRun, Mutant.RIVAL_TRANSACTIONS_KEPT, "I43"),
+    OUTDATED_EPOCH_IDS_ARE_IGNORED(ForkScripts::outdatedEpochIdsAreIgnored, Mutant.OUTDATED_EPOCH_IDS_TRUSTED, "I43"),
     LINKS_ARE_RESET_DURING_A_SYNCHRONIZATION(
             MembershipScripts::linksAreResetDuringASynchronization, Mutant.DESERTED_CANDIDATE_WAITS, "L25"),
     LEADER_REMOVES_ITSELF(LeadershipScripts::leaderRemovesItself, Mutant.REMOVED_LEADER_GOES_ON, "I23"),

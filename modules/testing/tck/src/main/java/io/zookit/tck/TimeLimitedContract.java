@@ -36,25 +36,25 @@ final class TimeLimitedContract implements InvocationInterceptor {
     public void interceptTestMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> context, ExtensionContext extension)
             throws Throwable {
-        runRule(context.getExecutable(), invocation);
+        keep(context.getExecutable(), invocation);
     }
 
     @Override
     public void interceptBeforeEachMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> context, ExtensionContext extension)
             throws Throwable {
-        runRule(context.getExecutable(), invocation);
+        keep(context.getExecutable(), invocation);
     }
 
     @Override
     public void interceptAfterEachMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> context, ExtensionContext extension)
             throws Throwable {
-        runRule(context.getExecutable(), invocation);
+        keep(context.getExecutable(), invocation);
     }
 
     /** Runs a contract method in its own thread, which can be abandoned because not every wait is interruptible. */
-    void runRule(Method method, Invocation<Void> invocation) throws Throwable {
+    void keep(Method method, Invocation<Void> invocation) throws Throwable {
         if (!TimeLimitedContract.class
                 .getPackage()
                 .equals(method.getDeclaringClass().getPackage())) {

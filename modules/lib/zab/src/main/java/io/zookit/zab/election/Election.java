@@ -50,6 +50,7 @@ public final class Election {
     private final Supplier<ActiveRole> role;
     private final PeerHistories peers;
     private final Eligibility eligibility;
+    private final ForkDetector forks;
     private final EmptyHistoryRule emptyHistory;
     private final RepairProof repairProof;
     private final ElectionLinkMonitor linkMonitor = new ElectionLinkMonitor();
@@ -59,6 +60,9 @@ public final class Election {
 
     /** Voters that are currently acting as observers. */
     private final SortedSet<Long> observing = new TreeSet<>();
+
+    /** The voters whose last notification from this server had {@link VoteFlag#LACKS_RUN}. */
+    private final SortedSet<Long> warnedOfRun = new TreeSet<>();
 
     /** The leader designated by a reconfiguration or a leader transfer. Cleared by the next vote. */
     private long designated = Membership.NO_SERVER;
@@ -86,7 +90,9 @@ public final class Election {
         this.role = role;
         this.peers = new PeerHistories(storage, members);
         this.eligibility = new Eligibility(clock, effects, storage, members, peers, stored);
-        this.emptyHistory = new EmptyHistoryRule(storage, members, peers, stored.emptyVote() == EmptyVote.AMONG_EMPTY);
+        this.forks = new ForkDetector(storage, peers);
+        this.emptyHistory =
+                new EmptyHistoryRule(storage, members, peers, forks, stored.emptyVote() == EmptyVote.AMONG_EMPTY);
         this.repairProof = new RepairProof(storage, members, peers, stored);
     }
 
@@ -96,6 +102,10 @@ public final class Election {
 
     public Eligibility eligibility() {
         return eligibility;
+    }
+
+    public ForkDetector forks() {
+        return forks;
     }
 
     public EmptyHistoryRule emptyHistory() {
@@ -191,7 +201,7 @@ public final class Election {
     }
 
     private void sendNotification(long serverId, long inRound, VoteFlag... flags) {
-        byte[] text = voteText(flags).encode();
+        byte[] text = voteText(serverId, flags).encode();
         linkMonitor.recordSent(serverId, clock.nowMillis());
         PeerState state = role.get().state();
         if (members.selfIsShadow()) {
@@ -323,9 +333,19 @@ public final class Election {
         }
     }
 
-    private VoteText voteText(VoteFlag... requested) {
+    /** Returns whether this server lacks a voter's standalone run, and has not reported that to it yet. */
+    public boolean mustWarnOfRun(long serverId) {
+        return !warnedOfRun.contains(serverId) && forks.lacksRunOf(serverId);
+    }
+
+    private VoteText voteText(long receiver, VoteFlag... requested) {
         Set<VoteFlag> flags = EnumSet.noneOf(VoteFlag.class);
         Collections.addAll(flags, requested);
+        warnedOfRun.remove(receiver);
+        if (forks.lacksRunOf(receiver)) {
+            flags.add(VoteFlag.LACKS_RUN);
+            warnedOfRun.add(receiver);
+        }
         if (role.get().suspectsLeader()) {
             flags.add(VoteFlag.LEADER_SILENT);
         }
@@ -344,6 +364,7 @@ public final class Election {
         CommitFloor floor = storage.floor();
         FirstWrite firstWrite =
                 floor.zxid() == 0 ? null : FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
-        return new VoteText(flags, storage.fork().branches(), membership, firstWrite, floor.origin());
+        return new VoteText(
+                flags, storage.fork().branches(), storage.log().epochIds(), membership, firstWrite, floor.origin());
     }
 }

@@ -26,16 +26,19 @@ public final class EmptyHistoryRule {
     private final LocalStorage storage;
     private final MembershipTracker members;
     private final PeerHistories peers;
+    private final ForkDetector forks;
     private final boolean enabled;
 
     /**
      * @param enabled false if the operator decides whether a member without data may vote. The history of a standalone server
      *     may still be discarded
      */
-    EmptyHistoryRule(LocalStorage storage, MembershipTracker members, PeerHistories peers, boolean enabled) {
+    EmptyHistoryRule(
+            LocalStorage storage, MembershipTracker members, PeerHistories peers, ForkDetector forks, boolean enabled) {
         this.storage = storage;
         this.members = members;
         this.peers = peers;
+        this.forks = forks;
         this.enabled = enabled;
     }
 
@@ -62,7 +65,8 @@ public final class EmptyHistoryRule {
         if (peers.hasForeignHistory(serverId)) {
             return theirs.exists() || (looking && outranks(vote));
         }
-        return hasDataOfUnprovenOrigin(serverId);
+        return hasDataOfUnprovenOrigin(serverId)
+                || (theirs.exists() && forks.objection(serverId).isPresent());
     }
 
     /**
@@ -91,7 +95,10 @@ public final class EmptyHistoryRule {
      *     replaces the history
      */
     public boolean yieldsToLeader(long leader, long keptZxid) {
-        return mayDiscard() && (keptZxid < storage.floor().zxid() || hasDataOfUnprovenOrigin(leader));
+        return mayDiscard()
+                && (keptZxid < storage.floor().zxid()
+                        || hasDataOfUnprovenOrigin(leader)
+                        || forks.objection(leader).isPresent());
     }
 
     /**

@@ -363,6 +363,9 @@ public final class Looking extends ActiveRole {
         if (received.isUninitialized() || received.round() < election.round()) {
             return;
         }
+        if (vote.leader() == serverId) {
+            objection(serverId).ifPresent(reason -> storage.floor().reportConflict(serverId, reason));
+        }
         boolean mayVote = election.eligibility().state().votes() && !suspended;
         boolean hasMissedVote = missedVote.remove(serverId);
         if (received.round() > election.round()) {
@@ -374,6 +377,11 @@ public final class Looking extends ActiveRole {
         }
         tally.add(serverId, received);
         tally.removeAbstention(serverId);
+        if (election.vote().leader() == serverId && objection(serverId).isPresent()) {
+            // This server had adopted a relayed vote, which does not describe the candidate's history.
+            propose(bestVote(initialVote));
+            return;
+        }
         boolean better = mayVote && !tally.abstains(vote.leader()) && beats(vote, election.vote());
         if (better) {
             propose(vote);
@@ -394,13 +402,22 @@ public final class Looking extends ActiveRole {
      * epoch that started without those transactions was formed by servers that had lost their data.
      */
     private boolean beats(Vote vote, Vote other) {
-        if (election.eligibility().isDamaged() || !election.eligibility().acceptsCandidateAt(vote.zxid())) {
+        if (election.eligibility().isDamaged()
+                || !election.eligibility().acceptsCandidateAt(vote.zxid())
+                || objection(vote.leader()).isPresent()) {
             return false;
         }
         if (prefersActiveVoters && isForActiveVoter(vote) != isForActiveVoter(other)) {
             return isForActiveVoter(vote);
         }
         return vote.beats(other, members.active(), members.newest());
+    }
+
+    /** Returns why a candidate must get no vote. A history that may be discarded needs no protection. */
+    private Optional<String> objection(long candidate) {
+        return election.emptyHistory().mayDiscard()
+                ? Optional.empty()
+                : election.forks().objection(candidate);
     }
 
     /**
@@ -478,13 +495,14 @@ public final class Looking extends ActiveRole {
     /**
      * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's
      * {@link HistoryOrigin}: if a server with committed data followed a candidate based only on other servers' votes,
-     * it could mix two unrelated histories or lose its own history. That vote also names the candidate's branches, and the
+     * it could mix two unrelated histories or lose its own history. That vote also names the candidate's epoch ids, its branches, and the
      * quorums that an edit needs.
      */
     private boolean awaitsOriginOf(long candidate) {
         return candidate != members.self()
                 && (storage.floor().origin() != HistoryOrigin.UNKNOWN
                         || election.emptyHistory().mayDiscard()
+                        || !storage.log().epochIds().isEmpty()
                         || storage.fork().isMarked()
                         || members.isProvisional())
                 && !tally.hasVoted(candidate);

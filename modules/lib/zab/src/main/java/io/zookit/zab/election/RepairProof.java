@@ -1,6 +1,7 @@
 package io.zookit.zab.election;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.EpochIds;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StoredState;
@@ -23,6 +24,7 @@ public final class RepairProof {
     private long committedZxid;
 
     private long origin;
+    private EpochIds epochIds;
 
     RepairProof(LocalStorage storage, MembershipTracker members, PeerHistories peers, StoredState stored) {
         this.storage = storage;
@@ -30,12 +32,14 @@ public final class RepairProof {
         this.peers = peers;
         this.committedZxid = Math.max(0, stored.committedZxid());
         this.origin = stored.origin();
+        this.epochIds = stored.epochIds();
     }
 
     /** Records the current history, which is about to be distrusted. */
     public void recordHistory() {
         committedZxid = storage.floor().zxid();
         origin = storage.floor().origin();
+        epochIds = storage.log().epochIds();
     }
 
     /**
@@ -62,6 +66,10 @@ public final class RepairProof {
         if (origins.isEmpty() && !vote.hasTransactions() && !members.selfIsShadow()) {
             return Optional.of(leader + " was elected without data");
         }
+        long repeated = epochIds.firstRivalZxid(vote.text().epochIds());
+        if (repeated != EpochIds.NO_ZXID) {
+            return Optional.of(leader + " has other transactions in epoch " + Zxid.epoch(repeated));
+        }
         return includesCommitted(vote)
                 ? Optional.empty()
                 : Optional.of(leader + " lacks the committed transaction " + Zxid.text(committedZxid));
@@ -72,9 +80,8 @@ public final class RepairProof {
         boolean leadsThatEpoch = vote.peerEpoch() == epoch && vote.zxid() <= Zxid.of(epoch, 0);
         // A zxid with counter 0 marks the start of an epoch, and is in no log.
         boolean hasEnteredThatEpoch = Zxid.counter(committedZxid) == 0 && vote.peerEpoch() >= epoch;
+        boolean reaches = vote.zxid() >= committedZxid || leadsThatEpoch || hasEnteredThatEpoch;
         return committedZxid == StoredState.SOME_COMMIT
-                || vote.zxid() >= committedZxid
-                || leadsThatEpoch
-                || hasEnteredThatEpoch;
+                || (reaches && !epochIds.isSkippedBy(vote.text().epochIds(), committedZxid));
     }
 }

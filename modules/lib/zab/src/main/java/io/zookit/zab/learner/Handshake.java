@@ -10,6 +10,9 @@ import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
+import java.util.Optional;
 
 /**
  * A learner's side of the discovery and synchronization phases.
@@ -134,7 +137,10 @@ final class Handshake {
         } else if (message instanceof QuorumMessage.Trunc trunc) {
             startSync("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
         } else if (message instanceof QuorumMessage.Snap snap) {
-            startSync("SNAP", snap.zxid(), () -> history.snap(snap.zxid()));
+            startSync(
+                    "SNAP",
+                    snap.zxid(),
+                    () -> history.snap(snap.zxid(), election.peers().epochIdsOf(link.leader())));
         } else if (message instanceof QuorumMessage.NewLeader newLeader) {
             handleNewLeader(newLeader);
         } else if (!(message instanceof QuorumMessage.Unknown)) {
@@ -193,15 +199,23 @@ final class Handshake {
         }
     }
 
-    /** Starts a synchronization that continues from a zxid, unless this server has to discard its history first. */
+    /** Starts a synchronization that continues from a zxid, unless the leader's history has forked from this server's. */
     private void startSync(String message, long fromZxid, Runnable firstStep) {
+        long leader = link.leader();
+        Optional<String> objection = election.forks().objection(leader);
         if (step != Step.HISTORY || history.hasBegun()) {
             link.abandon(message + " arrived outside the start of a synchronization");
-        } else if (election.emptyHistory().yieldsToLeader(link.leader(), fromZxid)) {
-            transitions.discardHistory(link.leader());
-        } else {
-            members.synchronizesWith(election.peers().membershipOf(link.leader()), epoch);
-            storage.fork().synchronizesWith(election.peers().branchesOf(link.leader()));
+        } else if (election.emptyHistory().yieldsToLeader(leader, fromZxid)) {
+            transitions.discardHistory(leader);
+        } else if (objection.isPresent()) {
+            storage.floor().onForkedLeader(leader, objection.get());
+            link.abandon(objection.get());
+        } else if (!history.dropsRivals(election.forks().firstRivalZxid(leader))) {
+            ReceivedVote vote = election.peers().lastVoteOf(leader);
+            members.synchronizesWith(election.peers().membershipOf(leader), epoch);
+            storage.fork()
+                    .synchronizesWith(
+                            election.peers().branchesOf(leader), vote != null && vote.has(VoteFlag.LACKS_RUN));
             firstStep.run();
         }
     }

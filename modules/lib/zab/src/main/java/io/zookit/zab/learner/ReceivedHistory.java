@@ -1,6 +1,7 @@
 package io.zookit.zab.learner;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.EpochIds;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
@@ -55,6 +56,23 @@ final class ReceivedHistory {
         return forked;
     }
 
+    /**
+     * Truncates uncommitted transactions from a zxid on, at which the leader has others, and ends the role. The leader compares only
+     * zxids, so it would continue the log after them.
+     *
+     * @return false if there are none, or if they must be kept
+     */
+    boolean dropsRivals(long firstZxid) {
+        if (firstZxid == EpochIds.NO_ZXID
+                || firstZxid <= storage.floor().zxid()
+                || storage.fork().isMarked()) {
+            return false;
+        }
+        storage.log().truncate(storage.log().history().floor(firstZxid - 1));
+        link.abandon("the leader has other transactions from " + Zxid.text(firstZxid) + " on");
+        return true;
+    }
+
     void diff(long leaderEpoch) {
         if (abandonIfForked(leaderEpoch)) {
             return;
@@ -87,7 +105,7 @@ final class ReceivedHistory {
         }
     }
 
-    void snap(long zxid) {
+    void snap(long zxid, EpochIds ofLeader) {
         if (abandonIfForked(Zxid.epoch(storage.log().lastZxid()))) {
             return;
         }
@@ -103,7 +121,7 @@ final class ReceivedHistory {
         }
         committedZxid = zxid;
         snapshotZxid = zxid;
-        storage.log().beginInstallation();
+        storage.log().beginInstallation(ofLeader);
         effects.installSnapshot(link.link(), zxid);
     }
 

@@ -183,6 +183,12 @@ public final class CommitFloor {
         return true;
     }
 
+    /** Reports that this server refuses an elected leader whose history is proven to have forked. */
+    public void onForkedLeader(long leader, String reason) {
+        fork.leaderRefused();
+        reportConflict(leader, reason);
+    }
+
     /** Reports the conflict that the {@link ForkMark} has recorded. */
     public void reportFork(long serverId) {
         reportConflict(
@@ -218,7 +224,8 @@ public final class CommitFloor {
         return conflictMillis >= millis ? Optional.ofNullable(conflict) : Optional.empty();
     }
 
-    private void reportConflict(long serverId, String reason) {
+    /** Reports a conflict with a server, at most once in each interval. */
+    public void reportConflict(long serverId, String reason) {
         conflict = reason;
         conflictMillis = clock.nowMillis();
         if (clock.nowMillis() >= nextReportMillis) {

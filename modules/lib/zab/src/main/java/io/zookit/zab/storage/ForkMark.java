@@ -72,10 +72,14 @@ public final class ForkMark {
         adopt(branches.upTo(log.lastZxid()));
     }
 
-    /** Saves a leader's branches before its transactions if they fit this log, so that an interrupted synchronization can resume. */
-    public void synchronizesWith(Branches ofLeader) {
+    /**
+     * Saves a leader's branches before its transactions if they fit this log, so that an interrupted synchronization can resume.
+     *
+     * @param lacksRun whether the leader has found another transaction where a run of this server with writes starts
+     */
+    public void synchronizesWith(Branches ofLeader, boolean lacksRun) {
         leaderContinues = isContinuedBy(ofLeader);
-        leaderDiffers = branches.differAt(log.lastZxid(), ofLeader);
+        leaderDiffers = lacksRun || branches.differAt(log.lastZxid(), ofLeader);
         if (leaderContinues || log.lastZxid() == 0) {
             adopt(ofLeader);
         }

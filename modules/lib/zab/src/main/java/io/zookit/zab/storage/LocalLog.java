@@ -2,9 +2,14 @@ package io.zookit.zab.storage;
 
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
+import io.zookit.wire.Branches;
 import io.zookit.wire.ClientWrites;
+import io.zookit.wire.EpochIds;
 import io.zookit.zab.driver.ZabSettings;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * Tracks which transactions this server's log contains and how many of them are durable. Truncating the log and
@@ -28,6 +33,9 @@ public final class LocalLog {
 
     /** The limit of the backlog, as a multiple of the limit of the in-memory history. */
     private static final int BACKLOG_FACTOR = 8;
+
+    /** The most zxids in {@link #runIds}. */
+    private static final int RUN_IDS_MAX = 1_024;
 
     private final StorageEffects effects;
     private final long backlogBytesMax;
@@ -56,13 +64,22 @@ public final class LocalLog {
     private long firstWriteZxid;
     private Work work = Work.NONE;
 
-    LocalLog(ZabSettings.Limits limits, History stored, long origin, long firstWriteZxid, StorageEffects effects) {
-        this.firstWriteZxid = firstWriteZxid;
+    private EpochIds epochIds;
+
+    /** The ids that replace {@link #epochIds} if the snapshot that is being received is installed. */
+    private EpochIds leaderEpochIds = EpochIds.NONE;
+
+    /** For each zxid that {@link #contradicts} has read, the id that a run would have if it started there. */
+    private final Map<Long, OptionalLong> runIds = new TreeMap<>();
+
+    LocalLog(ZabSettings.Limits limits, StoredState stored, StorageEffects effects) {
+        this.firstWriteZxid = stored.firstWriteZxid();
         this.effects = effects;
         this.backlogBytesMax = Math.min(BACKLOG_FACTOR * limits.historyBytesMax(), limits.linkBytesMax());
-        this.base = stored;
-        this.origin = origin;
-        this.lastZxid = stored.lastZxid();
+        this.base = stored.history();
+        this.origin = stored.origin();
+        this.lastZxid = base.lastZxid();
+        this.epochIds = stored.epochIds().upTo(lastZxid);
         this.durableZxid = lastZxid;
         this.recent = new RecentLog(limits.historyTransactionsMax(), limits.historyBytesMax(), lastZxid);
     }
@@ -127,6 +144,32 @@ public final class LocalLog {
         return firstWriteZxid;
     }
 
+    public EpochIds epochIds() {
+        return epochIds;
+    }
+
+    private void saveEpochIds(EpochIds ids) {
+        epochIds = ids;
+        effects.saveEpochIds(ids);
+    }
+
+    /** Returns whether this log has another transaction where a standalone run starts. False if that cannot be read. */
+    public boolean contradicts(Branches.Branch run) {
+        if (isBusy() || run.firstZxid() > lastZxid || run.firstZxid() < base.afterZxid()) {
+            return false;
+        }
+        if (runIds.size() >= RUN_IDS_MAX) {
+            runIds.clear();
+        }
+        return runIds.computeIfAbsent(run.firstZxid(), this::runIdAt).orElse(run.id()) != run.id();
+    }
+
+    private OptionalLong runIdAt(long zxid) {
+        int index = recent.indexAfter(zxid - 1);
+        byte[] record = index < recent.size() && recent.zxid(index) == zxid ? recent.record(index) : effects.read(zxid);
+        return record == null ? OptionalLong.empty() : OptionalLong.of(Branches.idOf(ByteBuffer.wrap(record)));
+    }
+
     public void append(long zxid, byte[] record) {
         Check.state(!isBusy(), "nothing is appended while the log is being truncated or replaced");
         if (!Zxid.follows(zxid, lastZxid)) {
@@ -138,6 +181,9 @@ public final class LocalLog {
         }
         if (lastZxid == 0) {
             origin = HistoryOrigin.of(record);
+        }
+        if (Zxid.counter(zxid) == 1) {
+            saveEpochIds(epochIds.with(new EpochIds.Entry(Zxid.epoch(zxid), HistoryOrigin.of(record), lastZxid)));
         }
         if (firstWriteZxid == FirstWrite.NO_ZXID && ClientWrites.isWrite(ByteBuffer.wrap(record))) {
             firstWriteZxid = zxid;
@@ -186,6 +232,7 @@ public final class LocalLog {
         Check.state(!isBusy(), "the log is discarded while it is being truncated or replaced");
         work = Work.TRUNCATING;
         origin = HistoryOrigin.UNKNOWN;
+        epochIds = EpochIds.NONE;
         removal.run();
     }
 
@@ -197,6 +244,10 @@ public final class LocalLog {
         durableZxid = zxid;
         backlogBytes = 0;
         recent.truncate(zxid);
+        runIds.clear();
+        if (epochIds.newestZxid() > zxid) {
+            saveEpochIds(epochIds.upTo(zxid));
+        }
         if (firstWriteZxid > zxid || zxid == 0) {
             firstWriteZxid = FirstWrite.NO_ZXID;
         }
@@ -209,9 +260,12 @@ public final class LocalLog {
         work = Work.NONE;
     }
 
-    public void beginInstallation() {
+    /** Clears the stored epoch ids, which must not describe the snapshot of a leader with other ones. */
+    public void beginInstallation(EpochIds ofLeader) {
         Check.state(!isBusy(), "a snapshot is installed while the log is being truncated or replaced");
         work = Work.INSTALLING;
+        leaderEpochIds = ofLeader;
+        effects.saveEpochIds(EpochIds.NONE);
     }
 
     public void installed(long zxid, boolean hasWrites) {
@@ -222,11 +276,14 @@ public final class LocalLog {
         durableZxid = zxid;
         backlogBytes = 0;
         recent.restart(zxid);
+        runIds.clear();
+        saveEpochIds(leaderEpochIds.upTo(zxid));
         work = Work.NONE;
     }
 
     public void abandoned() {
         Check.state(work == Work.INSTALLING, "the storage reports an abandoned snapshot that was not requested");
+        saveEpochIds(epochIds);
         work = Work.NONE;
     }
 

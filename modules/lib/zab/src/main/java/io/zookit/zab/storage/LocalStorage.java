@@ -1,5 +1,6 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
@@ -15,6 +16,7 @@ public final class LocalStorage {
     private final CommitFloor floor;
     private final ForkMark fork;
     private final StorageStallDetector stalls;
+    private final long keptZxid;
     private long committedZxid;
     private boolean wantsSnapshot;
 
@@ -22,12 +24,24 @@ public final class LocalStorage {
             ZabSettings settings, NodeClock clock, ZabEffects effects, StorageEffects disk, StoredState stored) {
         this.effects = effects;
         this.disk = disk;
-        this.log = new LocalLog(settings.limits(), stored.history(), stored.origin(), stored.firstWriteZxid(), disk);
+        this.log = new LocalLog(settings.limits(), stored, disk);
         this.epochs = new Epochs(stored, disk);
         this.syncMark = new SyncMark(stored, disk);
         this.fork = new ForkMark(clock, log, disk, stored);
         this.floor = new CommitFloor(clock, effects, log, fork, disk, stored);
         this.stalls = new StorageStallDetector(clock, log, epochs);
+        this.keptZxid = stored.keptZxid();
+    }
+
+    /** Saves what the startup has derived, and truncates the log to {@link StoredState#keptZxid}. */
+    public void start() {
+        stalls.tick();
+        floor.saveIfDue();
+        disk.saveEpochIds(log.epochIds());
+        if (keptZxid < log.lastZxid()) {
+            log.truncate(keptZxid);
+            fork.adopt(fork.branches().upTo(keptZxid));
+        }
     }
 
     public LocalLog log() {
@@ -100,6 +114,7 @@ public final class LocalStorage {
     public void discard() {
         floor.reset();
         disk.saveCommitted(0, HistoryOrigin.UNKNOWN);
+        disk.saveEpochIds(EpochIds.NONE);
         fork.clear();
         clear(disk::discardHistory);
     }

@@ -1,8 +1,10 @@
 package io.zookit.zab.storage;
 
 import io.zookit.wire.Branches;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.Unsynced;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The storage operations that a node requests from its driver, under the rules of {@code ZabEffects}. Together with
@@ -30,6 +32,20 @@ public interface StorageEffects {
 
     /** Durably saves {@link StoredState#branches}. No event follows. */
     default void saveBranches(Branches branches) {}
+
+    /**
+     * Saves {@link StoredState#epochIds}. The save should not delay the log, and a later one may replace it. The exception is an empty
+     * list, which must be durable before any later change of the data. No event follows.
+     */
+    default void saveEpochIds(EpochIds ids) {}
+
+    /**
+     * Returns a durable transaction, or {@code null} if the log does not have it or cannot be read. Unlike the effects, this
+     * blocks. It is called only when a peer reports a standalone run that this server does not know.
+     */
+    default byte @Nullable [] read(long zxid) {
+        return null;
+    }
 
     /**
      * Durably saves the commit floor (the highest zxid known to be committed) and the {@link HistoryOrigin}, which

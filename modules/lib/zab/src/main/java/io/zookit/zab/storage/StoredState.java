@@ -1,6 +1,7 @@
 package io.zookit.zab.storage;
 
 import io.zookit.wire.Branches;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.Unsynced;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param firstWriteZxid an upper bound for the zxid of the first client write; see {@link FirstWrite}
  * @param fork the marker last saved by {@link StorageEffects#saveFork}
  * @param branches the runs of standalone servers in the history
+ * @param epochIds the ids that are known to describe this history. Those of a server with damaged data describe that data
+ * @param keptZxid the end of the history, or an earlier zxid if only standalone runs without client writes follow it, which no
+ *     quorum has adopted. The server truncates those before it votes
  * @param memberships the memberships last saved by {@code ZabEffects.saveMemberships}
  * @param proposed a logged reconfiguration that is not known to be committed. Until it is committed or discarded, its quorum is
  *     required too
@@ -40,6 +44,8 @@ public record StoredState(
         long firstWriteZxid,
         Fork fork,
         Branches branches,
+        EpochIds epochIds,
+        long keptZxid,
         KnownMemberships memberships,
         @Nullable Membership proposed) {
     /** The {@code committedZxid} of data from a server that did not save its commit position. */
@@ -61,6 +67,8 @@ public record StoredState(
                 history.lastZxid() == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID,
                 Fork.NONE,
                 Branches.NONE,
+                EpochIds.NONE,
+                history.lastZxid(),
                 KnownMemberships.NONE,
                 null);
     }

@@ -1,6 +1,7 @@
 package io.zookit.zab.tracker;
 
 import io.zookit.wire.Branches;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.FirstWrite;
@@ -88,6 +89,17 @@ public final class PeerHistories {
     public @Nullable VotedMembership membershipOf(long serverId) {
         ReceivedVote vote = lastVotes.get(serverId);
         return vote == null ? null : vote.text().membership();
+    }
+
+    /** Returns a voter's last notification, or {@code null}. Its comments describe that voter, whichever candidate it names. */
+    public @Nullable ReceivedVote lastVoteOf(long serverId) {
+        return lastVotes.get(serverId);
+    }
+
+    /** Returns the epoch ids in a voter's last notification. */
+    public EpochIds epochIdsOf(long serverId) {
+        ReceivedVote vote = lastVotes.get(serverId);
+        return vote == null ? EpochIds.NONE : vote.text().epochIds();
     }
 
     /** Returns the branches in a voter's last notification. */

@@ -7,7 +7,9 @@ public enum VoteFlag {
     /** The sender has received nothing from its leader for the heartbeat timeout. */
     LEADER_SILENT("#leaderSilent\n"),
     /** The voters without data may elect the sender's candidate at once. */
-    NEEDS_ABSTAINERS("#needsAbstainers\n");
+    NEEDS_ABSTAINERS("#needsAbstainers\n"),
+    /** The sender's log has another transaction where the receiver's last standalone run with writes starts. */
+    LACKS_RUN("#lacksRun\n");
 
     final String line;
 

@@ -1,6 +1,7 @@
 package io.zookit.zab.vote;
 
 import io.zookit.wire.Branches;
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.zab.membership.Membership;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The membership text of a vote. Zookit's extensions are comment lines, which Apache ZooKeeper ignores. The flags, the branches and the known
+ * The membership text of a vote. Zookit's extensions are comment lines, which Apache ZooKeeper ignores. The flags, the branches, the epoch ids and the known
  * memberships precede the server lines. The first write follows them, and the origin must be last.
  *
  * @param membership {@code null} if it is absent or malformed
@@ -25,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 public record VoteText(
         Set<VoteFlag> flags,
         Branches branches,
+        EpochIds epochIds,
         @Nullable VotedMembership membership,
         @Nullable FirstWrite firstWrite,
         long origin) {
     private static final String BRANCHES = "#branches=";
+    private static final String EPOCH_IDS = "#epochIds=";
     private static final String FIRST_WRITE = "\n#firstWrite=";
     private static final String COMMITTED = " committed";
     private static final String ORIGIN = "\n#origin=";
@@ -44,6 +47,9 @@ public record VoteText(
         }
         if (!branches.all().isEmpty()) {
             text.append(BRANCHES).append(branches.text()).append('\n');
+        }
+        if (!epochIds.isEmpty()) {
+            text.append(EPOCH_IDS).append(epochIds.text()).append('\n');
         }
         if (membership != null) {
             text.append(membership.known().voteComments())
@@ -65,16 +71,18 @@ public record VoteText(
         int originLine = text.lastIndexOf(ORIGIN);
         return new VoteText(
                 flags,
-                parseBranches(text),
+                Branches.parse(comment(text, BRANCHES)),
+                EpochIds.parse(comment(text, EPOCH_IDS)),
                 parseMembership(text),
                 originLine < 0 ? null : parseFirstWrite(text),
                 originLine < 0 ? HistoryOrigin.UNKNOWN : parseOrigin(text.substring(originLine + ORIGIN.length())));
     }
 
-    private static Branches parseBranches(String text) {
-        int start = text.indexOf(BRANCHES);
+    /** Returns the rest of the line that has a prefix, or an empty string. */
+    private static String comment(String text, String prefix) {
+        int start = text.indexOf(prefix);
         int end = text.indexOf('\n', start);
-        return start < 0 || end < 0 ? Branches.NONE : Branches.parse(text.substring(start + BRANCHES.length(), end));
+        return start < 0 || end < 0 ? "" : text.substring(start + prefix.length(), end);
     }
 
     private static @Nullable VotedMembership parseMembership(String text) {

@@ -3,6 +3,7 @@ package io.zookit.zab.storage;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.EpochIds;
 import io.zookit.wire.Unsynced;
 import io.zookit.zab.NoOpEffects;
 import io.zookit.zab.driver.NodeClock;
@@ -22,7 +23,7 @@ class LocalStorageTest {
 
     @Test
     void dataIsNotSetAsideWhileTheLogIsBeingReplaced() {
-        storage.log().beginInstallation();
+        storage.log().beginInstallation(EpochIds.NONE);
         assertFalse(storage.maySetAside());
         storage.log().abandoned();
         assertTrue(storage.maySetAside());

@@ -352,6 +352,22 @@ public enum Mutant {
     BRANCHES_IGNORED,
     /** Any leader with a branch is treated as continuing a forked history. */
     BRANCHES_NOT_COMPARED,
+    /** A leader that has ended an epoch below the commit floor is accepted. */
+    END_OF_AN_EPOCH_IGNORED,
+    /** Another id for an epoch above the commit floor causes a truncation. */
+    EPOCH_IDS_COMPARED_ONLY_UP_TO_THE_FLOOR,
+    /** A damaged member gives up its data for a leader that has repeated its epoch. */
+    REPAIR_IGNORES_THE_EPOCH_IDS,
+    /** A member votes for a candidate that it would refuse as its leader. */
+    FORKED_CANDIDATE_GETS_VOTES,
+    /** A member ignores that its leader has other transactions in place of its standalone writes. */
+    MISSING_RUN_NOT_REPORTED,
+    /** A member keeps a standalone run without client writes. */
+    STANDALONE_SESSIONS_KEPT,
+    /** A learner accepts a DIFF after uncommitted transactions that differ from those of its leader. */
+    RIVAL_TRANSACTIONS_KEPT,
+    /** The saved epoch ids apply to any history. */
+    OUTDATED_EPOCH_IDS_TRUSTED,
     /** A candidate whose supporters have left waits for voters that are down. */
     DESERTED_CANDIDATE_WAITS,
 }
