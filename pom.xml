@@ -52,6 +52,7 @@
         <module>modules/additions/session-moves</module>
         <module>modules/additions/diagnostics</module>
         <module>modules/additions/history</module>
+        <module>modules/additions/planner</module>
         <module>modules/clients/client</module>
         <module>modules/clients/recipes</module>
         <module>modules/tools/cli</module>
@@ -484,6 +485,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-diagnostics</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-planner</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -86,6 +86,11 @@
             <scope>test</scope>
         </dependency>
 
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-planner</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- The Zookit client. -->
         <dependency>
             <groupId>io.zookit</groupId>

@@ -17,6 +17,8 @@ module io.zookit.server {
     requires jdk.management;
     requires static org.jspecify;
 
+    uses io.zookit.status.PlanSource;
+
     exports io.zookit.server;
     exports io.zookit.server.distribution to
             io.zookit.cli;

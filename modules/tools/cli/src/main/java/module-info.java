@@ -6,6 +6,7 @@ module io.zookit.cli {
     requires io.zookit.json;
     requires io.zookit.kernel;
     requires io.zookit.persistence;
+    requires io.zookit.planner;
     requires io.zookit.storage;
     requires io.zookit.server;
     requires io.zookit.status;

@@ -81,10 +81,11 @@ const ELECTION_COLUMNS = [
   textColumn('Reason', 'reason', {cell: election => capitalized(election.reason), class: 'wide'}),
 ];
 
-function plan({summary, steps, loss}, index) {
+function plan({summary, preconditions, steps, loss}, index) {
   return element('div', {class: 'plan'},
     element('p', {}, element('strong', {}, index === 0 ? 'Plan: ' : `Alternative ${index}: `), summary),
-    element('ol', {}, steps.map(step => element('li', {}, step.text, step.lines.map(line => element('div', {}, line))))),
+    preconditions.map(condition => element('p', {}, `Requires: ${condition}`)),
+    element('ol', {}, steps.map(step => element('li', {}, step.text))),
     element('p', {}, loss));
 }
 

@@ -115,7 +115,7 @@ class MonitoringIT {
                     ensemble,
                     port,
                     503,
-                    "\"reason\" : \"there is no leader. No quorum: no vote arrives from [2, 3] of the voters [1, 2, 3]. Remedy: ");
+                    "\"reason\" : \"there is no leader. No quorum: no vote arrives from [2, 3] of the voters [1, 2, 3]. See no_quorum");
             assertEquals(503, HttpPage.get(port, EXCLUDING_QUORUM).status(), "a rollout must wait for a new member");
             assertAlive(port);
             ensemble.start(2);

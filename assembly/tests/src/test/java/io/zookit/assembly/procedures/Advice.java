@@ -1,8 +1,8 @@
 package io.zookit.assembly.procedures;
 
 import io.zookit.assembly.fixture.Documents;
-import io.zookit.wire.Remedy;
-import io.zookit.wire.RemedyAction;
+import io.zookit.planner.Remedy;
+import io.zookit.planner.RemedyAction;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

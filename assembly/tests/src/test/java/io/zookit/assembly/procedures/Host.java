@@ -127,14 +127,14 @@ final class Host {
     }
 
     /** Returns a field of a running Zookit member's status. */
-    Optional<String> report(Field field) {
+    <T> Optional<T> report(Field<T> field) {
         return member.kind() == Member.Kind.OURS && member.lives()
-                ? MemberStatus.parse(member.word(MemberStatus.COMMAND)).map(status -> status.text(field))
+                ? MemberStatus.parse(member.word(MemberStatus.COMMAND)).map(status -> status.get(field))
                 : Optional.empty();
     }
 
     Optional<WaitReason> waitReason() {
-        return report(Field.WAIT_REASON).flatMap(WaitReason::parse);
+        return report(Field.WAIT_REASON);
     }
 
     ToolRun runTool(String... arguments) throws Exception {

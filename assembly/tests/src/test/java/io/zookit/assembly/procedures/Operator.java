@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.procedures.Procedure.Action;
-import io.zookit.wire.Remedy;
-import io.zookit.wire.RemedyAction;
+import io.zookit.planner.Remedy;
+import io.zookit.planner.RemedyAction;
 import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
@@ -110,12 +110,12 @@ final class Operator {
             case RAISE_INIT_LIMIT ->
                 deployment.running().stream().map(deployment::host).anyMatch(Operator::hasRestartedTransfer);
             case CHECK_SHADOW -> steps.canRepairHost();
+            case RECONNECT_MEMBER, KEEP_LEADER ->
+                plan.servers(RemedyAction.START).stream().noneMatch(deployment.lost()::contains);
             case WAIT,
-                    RECONNECT_MEMBER,
                     RESTORE_DISK,
                     UNBLOCK_REPAIR,
                     REPAIR,
-                    KEEP_LEADER,
                     EMPTY_OTHERS,
                     FORCE_MEMBER,
                     EMPTY_SHADOW,

@@ -4,7 +4,7 @@ import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Action;
-import io.zookit.wire.RemedyAction;
+import io.zookit.planner.RemedyAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Executes the steps of a plan on the hosts of a deployment. */
 final class StepExecutor {
@@ -61,7 +62,8 @@ final class StepExecutor {
     }
 
     void execute(List<Advice.Step> steps) throws Exception {
-        for (int id : intended.ids()) {
+        for (int id :
+                Stream.concat(previous.ids().stream(), intended.ids().stream()).toList()) {
             Path file = deployment.host(id).member().configuration();
             ADDRESS.matcher(Files.exists(file) ? Files.readString(file) : "")
                     .results()
@@ -85,15 +87,22 @@ final class StepExecutor {
             // No firewall separates the hosts.
             case OPEN_PORTS -> all -> {};
             case ALIGN_SETTINGS -> all -> configure(ids, intended);
-            case RESTORE_LINES -> all -> configure(ids, previous);
-            case SET_LINES -> onEach(ids, host -> setLines(host, step.lines()));
+            case SET_LINES, RESTORE_LINES -> onEach(ids, host -> setLines(host, step));
             case RAISE_INIT_LIMIT -> onEach(ids, StepExecutor::raiseInitLimit);
             case RESTORE_DISK, CORRECT_CAUSE, CHECK_ACCESS -> hostRepair.orElseThrow();
-            case MOVE_DATA -> onEach(ids, StepExecutor::empty);
-            case CREATE_INITIALIZE ->
-                onEach(ids, host -> Files.createFile(host.member().data().resolve("initialize")));
-            case RESYNC, FORCE_QUORUM, REPLACE_MEMBERSHIP, ADD_MEMBER, CHANGE_MEMBER ->
-                onEach(ids, host -> run(host, step.command()));
+            case MOVE_DATA ->
+                onEach(ids, host -> {
+                    run(host, step.command());
+                    host.setKnownWrites(Set.of());
+                });
+            case CHECK_DISK,
+                    CHECK_CREDENTIALS,
+                    CREATE_INITIALIZE,
+                    RESYNC,
+                    FORCE_QUORUM,
+                    REPLACE_MEMBERSHIP,
+                    ADD_MEMBER,
+                    CHANGE_MEMBER -> onEach(ids, host -> run(host, step.command()));
         };
     }
 
@@ -130,12 +139,12 @@ final class StepExecutor {
     }
 
     /** If the plan leaves a server's own address to the operator, a wildcard stays. */
-    private void setLines(Host host, List<String> lines) throws IOException {
+    private void setLines(Host host, Advice.Step step) throws Exception {
         String withheld = "server." + host.member().id() + "=HOST:";
         boolean wildcard = Files.readString(host.member().configuration()).contains("=0.0.0.0:")
-                && lines.stream().anyMatch(line -> line.startsWith(withheld));
-        host.editConfiguration(text -> text.replaceAll("(?m)^((server|group|weight)\\.\\d+|dynamicConfigFile)=.*\n", "")
-                + lines.stream().map(line -> withAddress(line) + "\n").collect(Collectors.joining()));
+                && step.lines().stream().anyMatch(line -> line.startsWith(withheld));
+        run(host, step.command());
+        host.editConfiguration(UnaryOperator.identity());
         if (wildcard) {
             useWildcardAddress(host);
         }

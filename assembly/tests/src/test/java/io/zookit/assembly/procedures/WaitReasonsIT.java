@@ -242,7 +242,7 @@ class WaitReasonsIT {
     }
 
     private void assertShown(WaitReason reason) throws Exception {
-        waiting.member().process().awaitLine(Pattern.quote(reason.with("").remedy()) + ".* run zkTool.sh status");
+        waiting.member().process().awaitLine("See " + reason.code() + " in docs/runbook.md, and run zkTool.sh status");
         // The console displays the findings of the command ensemble_status.
         for (String path : List.of("/readyz", "/commands/ensemble_status")) {
             String page = HttpPage.get(adminPort, path).body();
@@ -251,7 +251,7 @@ class WaitReasonsIT {
         boolean linesLackQuorum = !Voter.isQuorum(Set.copyOf(intended.voters()), Voter.of(THREE));
         if ((reason == WaitReason.NO_PREVIOUS_QUORUM && linesLackQuorum) || reason == WaitReason.CONFLICT_WITH_LEADER) {
             waiting.runTool("check-config", waiting.member().configuration().toString())
-                    .expect(0, reason.with("").remedy());
+                    .expect(0, "See " + reason.code());
         }
     }
 

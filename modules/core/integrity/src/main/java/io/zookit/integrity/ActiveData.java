@@ -4,6 +4,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -12,9 +13,13 @@ record ActiveData(Storage storage, CachedValues values, PositionRecorder positio
     /** See {@link CachedValues} for the parameters. */
     static ActiveData of(
             Storage storage, Set<String> ignoredValues, LongConsumer onOrigin, Consumer<StorageException> onDeferred) {
-        CachedValues values = new CachedValues(storage.values(), ignoredValues, onOrigin, onDeferred);
+        AtomicBoolean failing = new AtomicBoolean();
+        CachedValues values = new CachedValues(
+                storage.values(), ignoredValues, onOrigin, onDeferred.andThen(failure -> failing.set(true)));
+        // The state thread reads these values from the cache.
         var unused = values.record().unsynced();
-        return new ActiveData(storage, values, new PositionRecorder(values));
+        var unusedMarker = values.record().forkMarker();
+        return new ActiveData(storage, values, new PositionRecorder(values, failing));
     }
 
     static ActiveData empty(String location, Map<String, byte[]> values) {

@@ -2,16 +2,20 @@ package io.zookit.integrity;
 
 import io.zookit.wire.DurablePosition;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Maintains the {@link DurablePosition} of one open storage. Thread-safe. Only the synchronized methods wait for the disk. */
 final class PositionRecorder {
     private final CachedValues values;
     private final AtomicReference<DurablePosition> current;
+    private final AtomicBoolean failing;
     private DurablePosition saved;
     private boolean closed;
 
-    PositionRecorder(CachedValues values) {
+    /** @param failing is set when the write of a value is deferred */
+    PositionRecorder(CachedValues values, AtomicBoolean failing) {
+        this.failing = failing;
         this.values = values;
         this.saved = StoredValues.recordIn(values).position();
         this.current = new AtomicReference<>(saved);
@@ -67,8 +71,19 @@ final class PositionRecorder {
 
     /** Saves the position, repeats the failed writes of other values, and returns whether none is left. */
     synchronized boolean saveAll() {
-        save();
-        return closed || values.retryFailedWrites();
+        boolean isComplete = false;
+        try {
+            save();
+            isComplete = closed || values.retryFailedWrites();
+            return isComplete;
+        } finally {
+            failing.set(!isComplete);
+        }
+    }
+
+    /** Returns whether a write has failed since the last complete {@link #saveAll}. */
+    boolean isFailing() {
+        return failing.get();
     }
 
     /** Waits for a running save, and prevents later ones, because the files may soon belong to another history. */

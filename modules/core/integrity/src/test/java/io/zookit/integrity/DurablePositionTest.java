@@ -10,6 +10,7 @@ import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class DurablePositionTest {
@@ -57,8 +58,8 @@ class DurablePositionTest {
 
     @Test
     void truncationLowersTheStoredPosition() {
-        PositionRecorder recorder =
-                new PositionRecorder(new CachedValues(stored, Set.of(), origin -> {}, failure -> {}));
+        PositionRecorder recorder = new PositionRecorder(
+                new CachedValues(stored, Set.of(), origin -> {}, failure -> {}), new AtomicBoolean());
         recorder.reached(9);
         recorder.save();
         assertEquals(9, durableZxid());

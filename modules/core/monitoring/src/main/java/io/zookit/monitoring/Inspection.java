@@ -18,6 +18,7 @@ import io.zookit.spi.metrics.Health;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.status.MemberStatus;
+import io.zookit.status.WaitMessage;
 import io.zookit.wire.Wait;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class Inspection {
             return new Health(
                     excludesQuorum && facts.hasLostQuorum() && !facts.isDraining(),
                     "there is no leader" + reads
-                            + obstacle.map(wait -> ". " + wait.text()).orElse(""));
+                            + obstacle.map(wait -> ". " + WaitMessage.of(wait)).orElse(""));
         }
         if (facts.isDraining()) {
             return new Health(false, "the server is drained and accepts no clients");

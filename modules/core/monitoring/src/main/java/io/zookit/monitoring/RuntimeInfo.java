@@ -6,6 +6,7 @@ import io.zookit.status.ActivePlugin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,11 @@ public interface RuntimeInfo {
     /** Returns the server id of an ensemble member. Returns immediately. */
     default long serverId() {
         return 0;
+    }
+
+    /** Returns the id in the file {@code myid} of a standalone server. Returns immediately. */
+    default OptionalLong formerServerId() {
+        return OptionalLong.empty();
     }
 
     /** Returns the value of {@code db.autocreate}. Returns immediately. */

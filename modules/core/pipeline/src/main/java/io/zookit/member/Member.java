@@ -199,7 +199,7 @@ public final class Member {
                 core.snapshots,
                 loader::load);
         elections = new ElectionHistory(serverId, server.clock());
-        waitReport = new WaitReport(serverId, parts.repair(), server.clock());
+        waitReport = new WaitReport(parts.repair(), server.clock());
         DataRepair repair = parts.repair();
         if (!repair.state().isTrusted()) {
             roles.dataIncomplete();

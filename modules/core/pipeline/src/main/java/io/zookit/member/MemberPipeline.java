@@ -233,9 +233,6 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
         } else if (event instanceof Truncated truncated) {
             commit.truncated(truncated.lastKeptZxid());
             schedule(event);
-        } else if (event instanceof MembershipChanged change) {
-            member.waitReport.membershipChanged(change.text());
-            schedule(event);
         } else if (event instanceof ElectionStarted election) {
             member.elections.started(election.reason());
             scheduleForReadOnlyMode(event);

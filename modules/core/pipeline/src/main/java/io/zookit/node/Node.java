@@ -31,6 +31,7 @@ import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.status.WaitMessage;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -163,9 +164,9 @@ public final class Node implements AutoCloseable {
         return member == null;
     }
 
-    /** Returns why damaged or diverged data has not been repaired yet, and the remedy. */
-    public String repairAdvice() {
-        return core.parts.repair().obstacle().text();
+    /** Returns why damaged or diverged data has not been repaired yet. */
+    public String repairObstacle() {
+        return WaitMessage.of(core.parts.repair().obstacle());
     }
 
     /** Returns whether the server can trust its data. */

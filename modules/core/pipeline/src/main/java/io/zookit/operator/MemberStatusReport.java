@@ -2,6 +2,7 @@ package io.zookit.operator;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
+import io.zookit.integrity.StorageFacts;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
@@ -41,15 +42,19 @@ record MemberStatusReport(
     /** See {@link PipelineFacts#memberStatus}. */
     MemberStatus of(PipelineFacts facts, boolean trusted) {
         EnsembleMemberFacts ensemble = facts.ensemble();
+        StorageFacts storage = StorageFacts.of(repair, facts.lastZxid());
         MemberStatus.Builder status = MemberStatus.builder()
-                .set(Field.STATE, (facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS).text())
-                .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
-                .set(Field.RELAY, acceptsRelays ? "true" : null)
-                .set(Field.RELAY_WATCH_CHECK, acceptsRelays ? "true" : null)
+                .set(Field.STATE, facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS)
+                .setText(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
+                .set(Field.RELAY, acceptsRelays ? true : null)
+                .set(Field.RELAY_WATCH_CHECK, acceptsRelays ? true : null)
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
                 .set(Field.COMMIT, options.runtime().commit())
                 .set(Field.STORAGE, options.runtime().storage())
+                .set(Field.INSTANCE, Long.toHexString(facts.startup().instance()))
                 .set(Field.ZXID, facts.lastZxid())
+                .set(Field.LOGGED_ZXID, storage.loggedZxid())
+                .set(Field.FORK, storage.fork())
                 .set(
                         Field.CLIENTS,
                         facts.server().connections().stream()
@@ -58,7 +63,7 @@ record MemberStatusReport(
                 .set(Field.ZNODES, facts.nodeCount())
                 .set(Field.LOG_STALL_MILLIS, facts.logHangsMillis());
         DataState data = facts.dataState();
-        status.set(Field.INTEGRITY, data.text());
+        status.setText(Field.INTEGRITY, data.text());
         if (data.awaitsRepair()) {
             status.set(Field.REPAIR_OBSTACLE, repair.obstacle().detail());
             repair.readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
@@ -66,12 +71,18 @@ record MemberStatusReport(
         if (ensemble != null) {
             facts.currentWait().ifPresent(wait -> addWait(wait, ensemble, status));
             status.set(Field.ID, options.runtime().serverId())
-                    .set(Field.RECONFIG_ENABLED, ensemble.reconfigEnabled())
+                    .setText(Field.RECONFIG_ENABLED, ensemble.reconfigEnabled())
                     .set(Field.AUTOCREATE, options.runtime().createsDatabase())
                     .set(Field.SHADOW, ensemble.isShadow())
-                    .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
+                    .set(
+                            Field.EPOCH,
+                            facts.serves()
+                                    ? Long.valueOf(Zxid.epoch(facts.role().epochZxid()))
+                                    : null)
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
+        } else if (storage.fork() != null) {
+            options.runtime().formerServerId().ifPresent(id -> status.set(Field.FORMER_ID, id));
         }
         Map<String, List<Double>> pluginMetrics = options.runtime().plugins();
         status.set(Field.CLIENT_REVOCATIONS, revocations(pluginMetrics, "client_revocations"))
@@ -80,7 +91,9 @@ record MemberStatusReport(
         // separate builder.
         MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
         addDetails(facts, pluginMetrics, details);
-        return status.conditions(details.build()).build();
+        return status.conditions(details.set(Field.SAVE_FAILING, storage.isSaveFailing() ? true : null)
+                        .build())
+                .build();
     }
 
     /**
@@ -88,15 +101,18 @@ record MemberStatusReport(
      * needs are open to anyone.
      */
     private void addWait(Wait wait, EnsembleMemberFacts ensemble, MemberStatus.Builder status) {
-        status.set(Field.WAIT_REASON, wait.reason().code())
+        status.set(Field.WAIT_REASON, wait.reason())
                 .set(Field.WAIT_DIAGNOSIS, wait.diagnosis())
-                .set(Field.WAIT_ADVICE, wait.text())
-                .memberIds(Field.MEMBER_IDS, Objects.requireNonNullElse(ensemble.membership(), ""));
-        if (wait.reason() == WaitReason.NO_PREVIOUS_QUORUM) {
-            byte[] stored = repair.storage().values().get(StoredValue.MEMBERSHIP.key());
-            status.memberIds(
-                    Field.PREVIOUS_MEMBER_IDS, stored == null ? "" : new String(stored, StandardCharsets.UTF_8));
-        }
+                .memberIds(Field.MEMBER_IDS, Objects.requireNonNullElse(ensemble.membership(), ""))
+                .memberIds(Field.PREVIOUS_MEMBER_IDS, previousMembership(ensemble));
+    }
+
+    /** Returns the stored membership if the edited server lines wait for a quorum of it, or else an empty string. */
+    private String previousMembership(EnsembleMemberFacts ensemble) {
+        byte[] stored = ensemble.currentWait().reason() == WaitReason.NO_PREVIOUS_QUORUM
+                ? repair.storage().values().get(StoredValue.MEMBERSHIP.key())
+                : null;
+        return stored == null ? "" : new String(stored, StandardCharsets.UTF_8);
     }
 
     private void addDetails(PipelineFacts facts, Map<String, List<Double>> pluginMetrics, MemberStatus.Builder status) {
@@ -125,17 +141,18 @@ record MemberStatusReport(
             status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);
         }
         if (ensemble != null) {
-            status.set(Field.DIGEST, ensemble.digestStatus())
+            status.previousConfig(facts.serves() ? "" : previousMembership(ensemble))
+                    .setText(Field.DIGEST, ensemble.digestStatus())
                     .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
             ensemble.describe(options.runtime().serverId(), status);
         }
     }
 
-    private @Nullable Endpoint adminAddress(Map<String, List<Double>> pluginMetrics, String portMetric) {
+    private @Nullable String adminAddress(Map<String, List<Double>> pluginMetrics, String portMetric) {
         List<Double> port = pluginMetrics.get(portMetric);
         return port == null
                 ? null
-                : new Endpoint(options.runtime().adminHost(), port.get(0).intValue());
+                : new Endpoint(options.runtime().adminHost(), port.get(0).intValue()).toString();
     }
 
     /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */
@@ -155,8 +172,8 @@ record MemberStatusReport(
                         + Long.toHexString(fingerprint.get(0).longValue());
     }
 
-    private static @Nullable String flag(Map<String, List<Double>> pluginMetrics, String metric) {
-        return pluginMetrics.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? "true" : null;
+    private static @Nullable Boolean flag(Map<String, List<Double>> pluginMetrics, String metric) {
+        return pluginMetrics.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? true : null;
     }
 
     private static boolean isClient(ClientConnection connection) {

@@ -75,6 +75,11 @@ record PipelineFacts(
 
     /** The time of the startup on both clocks. */
     record Startup(long monotonicMillis, long wallMillis) {
+        /** Returns a number that differs between servers, even if they have the same id and data. */
+        long instance() {
+            return (monotonicMillis * 0x9e3779b97f4a7c15L) ^ wallMillis;
+        }
+
         /** Converts a time of the monotonic clock to the wall clock as it was set at startup. */
         long toWallMillis(long millis) {
             return millis - monotonicMillis + wallMillis;

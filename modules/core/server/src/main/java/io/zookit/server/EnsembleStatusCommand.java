@@ -4,22 +4,26 @@ import io.zookit.monitoring.Inspection;
 import io.zookit.node.Node;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.status.EnsembleStatus;
 import io.zookit.status.Fields;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MembershipLookup;
+import io.zookit.status.PlanSource;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.StatusCollector;
 import io.zookit.status.StatusQuery;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The admin command {@code ensemble_status}, which probes the other members on the calling thread. Concurrent and frequent requests share one
- * result, so that callers cannot multiply the load on those members. Thread-safe.
+ * result, so that callers cannot multiply the load on those members. Without the module {@code planner}, it has no plans. Thread-safe.
  */
 final class EnsembleStatusCommand {
     static final String NAME = "ensemble_status";
@@ -30,6 +34,7 @@ final class EnsembleStatusCommand {
     private final Node node;
     private final Inspection inspection;
     private final ThreadFactory threads;
+    private Optional<PlanSource> planner = Optional.empty();
     private @Nullable StatusCollector collector;
     private @Nullable CommandAnswer last;
     private long lastNanos;
@@ -54,15 +59,17 @@ final class EnsembleStatusCommand {
 
     private CommandAnswer collect() {
         if (collector == null) {
-
+            planner = ServiceLoader.load(PlanSource.class, getClass().getClassLoader())
+                    .findFirst();
             collector = new StatusCollector(
                     new SocketNetwork(null, PROBE_MILLIS), new RelayedLookup(), threads, System::currentTimeMillis);
         }
         InetSocketAddress clients = inspection.clientAddress();
         Endpoint self = new Endpoint(clients.getHostString(), clients.getPort());
         try {
+            EnsembleStatus status = collector.collect(self, inspection::memberStatus);
             return new CommandAnswer(
-                    collector.collect(self, inspection::memberStatus).fields(), null);
+                    status.fields(planner.map(source -> source.plans(status)).orElse(List.of())), null);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new ServerBusyException("the calling thread was interrupted");

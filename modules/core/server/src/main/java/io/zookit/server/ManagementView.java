@@ -117,7 +117,7 @@ final class ManagementView implements WatchedServer {
             return new Health(
                     false,
                     "this member has " + data.text() + " data and is waiting for its repair"
-                            + active().map(current -> ". " + current.node().repairAdvice())
+                            + active().map(current -> ". " + current.node().repairObstacle())
                                     .orElse(""));
         }
         return running == null ? new Health(false, recovery.text()) : running.readiness(excludesQuorum);

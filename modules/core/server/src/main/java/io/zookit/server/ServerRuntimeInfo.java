@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -188,6 +189,11 @@ final class ServerRuntimeInfo implements RuntimeInfo {
     @Override
     public long serverId() {
         return identity.serverId();
+    }
+
+    @Override
+    public OptionalLong formerServerId() {
+        return config.serverId();
     }
 
     @Override

@@ -101,7 +101,7 @@ final class ActiveMembers {
                 LOG.warn(
                         "This server's configured membership does not apply, because other members use another membership: {}. {}",
                         String.join("; ", differences),
-                        MembershipRules.EDIT_REMEDY);
+                        MembershipRules.EDIT_RULE);
             }
             editIsUnapplied = !differences.isEmpty();
         });

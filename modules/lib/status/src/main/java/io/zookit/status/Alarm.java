@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A resource of a member that is exhausted or nearly so, a plugin that is not ready, a failing purge, or settings that differ. A member reports its alarms even if it withholds the figures
+ * A resource of a member that is exhausted or nearly so, a plugin that is not ready, a failing purge or save, or settings that differ. A member reports its alarms even if it withholds the figures
  * behind them. Earlier builds report only the figures.
  */
 enum Alarm {
@@ -24,7 +24,8 @@ enum Alarm {
     PLUGIN_NOT_READY,
     SETTINGS_DIFFER,
     LINES_NOT_APPLIED,
-    PURGE_FAILING;
+    PURGE_FAILING,
+    SAVE_FAILING;
 
     private static final long DISK_HEADROOM_BYTES_MIN = 64 << 20;
 
@@ -51,7 +52,7 @@ enum Alarm {
     }
 
     private boolean followsFromFigures(MemberStatus report) {
-        Long heapLimit = report.number(Field.HEAP_LIMIT_BYTES);
+        Long heapLimit = report.get(Field.HEAP_LIMIT_BYTES);
         return switch (this) {
             case DISK_FULL -> isBelow(report, Field.DISK_HEADROOM_BYTES, 1);
             case DISK_LOW -> isBelow(report, Field.DISK_HEADROOM_BYTES, DISK_HEADROOM_BYTES_MIN);
@@ -61,18 +62,19 @@ enum Alarm {
             case QUORUM_CERTIFICATE_EXPIRED -> isBelow(report, Field.QUORUM_CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRED -> isBelow(report, Field.CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRING -> isBelow(report, Field.RENEWAL_SECONDS, 1);
-            case QUORUM_CERTIFICATE_REJECTED -> report.text(Field.QUORUM_CERTIFICATE_REJECTED) != null;
-            case CERTIFICATE_PROBLEM -> report.text(Field.CERTIFICATE_PROBLEM) != null;
-            case PLUGIN_WARNING -> report.text(Field.PLUGIN_WARNINGS) != null;
-            case SETTINGS_DIFFER -> report.text(Field.DIFFERING_SETTINGS) != null;
-            case LINES_NOT_APPLIED -> report.text(Field.UNAPPLIED_LINES) != null;
-            case PURGE_FAILING -> report.text(Field.PURGE_FAILING) != null;
-            case PLUGIN_NOT_READY -> report.text(Field.READINESS_FAILURES) != null;
+            case QUORUM_CERTIFICATE_REJECTED -> report.is(Field.QUORUM_CERTIFICATE_REJECTED);
+            case CERTIFICATE_PROBLEM -> report.is(Field.CERTIFICATE_PROBLEM);
+            case PLUGIN_WARNING -> report.has(Field.PLUGIN_WARNINGS);
+            case SETTINGS_DIFFER -> report.has(Field.DIFFERING_SETTINGS);
+            case LINES_NOT_APPLIED -> report.is(Field.UNAPPLIED_LINES);
+            case PURGE_FAILING -> report.is(Field.PURGE_FAILING);
+            case SAVE_FAILING -> report.is(Field.SAVE_FAILING);
+            case PLUGIN_NOT_READY -> report.has(Field.READINESS_FAILURES);
         };
     }
 
-    private static boolean isBelow(MemberStatus report, Field field, long bound) {
-        Long value = report.number(field);
+    private static boolean isBelow(MemberStatus report, Field<Long> field, long bound) {
+        Long value = report.get(field);
         return value != null && value < bound;
     }
 

@@ -3,16 +3,16 @@ package io.zookit.status;
 import io.zookit.model.Zxid;
 import io.zookit.status.EnsembleStatus.Health;
 import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberStatus.Digest;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.MemberStatus.PeerField;
+import io.zookit.status.MemberStatus.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,41 +31,45 @@ final class Assessment {
     private final List<Observation> observations;
     private final @Nullable Long self;
     private final @Nullable Observation leader;
-    private final List<String> competingQuorums;
+    private final List<List<Observation>> sides;
 
     Assessment(@Nullable EnsembleConfig config, List<Observation> all, @Nullable Long self) {
         this.config = config;
         this.self = self;
-        this.competingQuorums = SplitBrain.quorums(all);
-        Optional<Observation> witness =
-                leader(all).or(() -> all.stream().filter(Observation::serves).findFirst());
-        Set<Long> ids = new HashSet<>();
-        // Two addresses may lead to the same member. The one that responded is kept.
-        this.observations = all.stream()
-                .map(server -> JoinFailure.explain(server, all))
-                .sorted(Comparator.comparing((Observation server) -> server.id() == null ? Long.MAX_VALUE : server.id())
-                        .thenComparing(server -> !server.responded()))
-                .filter(server -> server.id() == null || ids.add(server.id()))
+        List<Observation> servers = ServerIds.distinct(all, config);
+        this.sides = SplitBrain.sides(servers);
+        Optional<Observation> witness = leader(servers)
+                .or(() -> servers.stream().filter(Observation::serves).findFirst());
+        this.observations = ServerIds.withUniqueIds(servers).stream()
+                .map(server -> JoinFailure.explain(server, servers))
                 .map(server ->
                         witness.isPresent() ? inferState(server, witness.get().report()) : server)
                 .toList();
         this.leader = leader(observations)
                 .or(() -> observations.stream()
-                        .filter(server -> config == null && server.hasRole("standalone"))
+                        .filter(server -> server.hasRole(Role.STANDALONE) && !isEnsemble())
                         .findFirst())
                 .orElse(null);
     }
 
+    /** Returns whether any server is known to be a member, even if it withholds the membership. */
+    private boolean isEnsemble() {
+        return config != null
+                || observations.stream().anyMatch(server -> server.report().has(Field.ID));
+    }
+
     /** Returns the leader with the highest epoch. A deposed leader may not have noticed its successor yet. */
     static Optional<Observation> leader(List<Observation> all) {
-        return all.stream().filter(server -> server.hasRole("leader")).max(Comparator.comparingLong(Assessment::epoch));
+        return all.stream()
+                .filter(server -> server.hasRole(Role.LEADER))
+                .max(Comparator.comparingLong(Assessment::epoch));
     }
 
     static long epoch(Observation server) {
-        Long epoch = server.report().number(Field.EPOCH);
+        Long epoch = server.report().get(Field.EPOCH);
         return epoch != null
                 ? epoch
-                : Zxid.epoch(Objects.requireNonNullElse(server.report().number(Field.ZXID), 0L));
+                : Zxid.epoch(Objects.requireNonNullElse(server.report().get(Field.ZXID), 0L));
     }
 
     /**
@@ -73,8 +77,8 @@ final class Assessment {
      * epochs, only the transactions of the leader's last epoch are counted.
      */
     static Optional<Long> lag(Observation member, Observation leader) {
-        Long own = member.report().number(Field.ZXID);
-        Long newest = leader.report().number(Field.ZXID);
+        Long own = member.report().get(Field.ZXID);
+        Long newest = leader.report().get(Field.ZXID);
         if (own == null || newest == null) {
             return Optional.empty();
         }
@@ -99,11 +103,11 @@ final class Assessment {
             return new Observation(
                     id, server.address(), MemberState.UNREACHABLE, detail, server.certificateFault(), server.report());
         }
-        String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(server) ? "follower" : "observer";
+        Role role = witness.is(Field.LEADER, id) ? Role.LEADER : isVoter(server) ? Role.FOLLOWER : Role.OBSERVER;
         MemberStatus report = MemberStatus.builder()
                 .set(Field.ROLE, role)
                 .set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
-                .set(Field.EPOCH, witness.number(Field.EPOCH))
+                .set(Field.EPOCH, witness.get(Field.EPOCH))
                 .build();
         String detail = "as reported by the leader; " + server.detail();
         return new Observation(id, server.address(), MemberState.SERVING, detail, server.certificateFault(), report);
@@ -111,20 +115,22 @@ final class Assessment {
 
     private boolean isVoter(Observation server) {
         if (config == null) {
-            return !server.hasRole("observer") && (!server.hasRole("standalone") || server.equals(leader));
+            return !server.report().is(Field.WAIT_CAUSE, JoinFailure.DUPLICATE_ID)
+                    && !server.hasRole(Role.OBSERVER)
+                    && (!server.hasRole(Role.STANDALONE) || server.equals(leader));
         }
         return server.id() != null && config.voters().contains(server.id());
     }
 
     /** Returns whether a member serves under the current leader, in the role that the membership gives it. */
     private boolean isInQuorum(Observation server) {
-        if (leader == null || !server.serves() || (isVoter(server) && server.hasRole("observer"))) {
+        if (leader == null || !server.serves() || (isVoter(server) && server.hasRole(Role.OBSERVER))) {
             return false;
         }
-        if (server.hasRole("leader") || server.hasRole("standalone")) {
+        if (server.hasRole(Role.LEADER) || server.hasRole(Role.STANDALONE)) {
             return server.equals(leader);
         }
-        return server.report().number(Field.EPOCH) == null || epoch(server) == epoch(leader);
+        return !server.report().has(Field.EPOCH) || (epoch(server) == epoch(leader) && server.mayFollow(leader));
     }
 
     private boolean isInDigestMajority(Observation server) {
@@ -137,7 +143,7 @@ final class Assessment {
      * majority of the voters agree on another digest.
      */
     private boolean hasDiverged(Observation server) {
-        boolean mismatch = "mismatch".equals(server.report().text(Field.DIGEST));
+        boolean mismatch = server.report().is(Field.DIGEST, Digest.MISMATCH);
         if (observations.stream().noneMatch(this::isInDigestMajority)) {
             return mismatch;
         }
@@ -147,12 +153,13 @@ final class Assessment {
     }
 
     /**
-     * Returns whether the ensemble has a quorum although too few voters have responded: a write has completed, or the
+     * Returns whether the ensemble has a quorum although too few voters have responded: a write has completed on one of its members, or the
      * leader is connected to enough of the silent ones.
      */
     private boolean hasQuorumDespiteTimeouts(List<Member> members) {
         if (members.stream()
-                .anyMatch(member -> "completed".equals(member.report().text(Field.WRITE)))) {
+                .filter(member -> member.voter() || member.inQuorum())
+                .anyMatch(member -> member.report().is(Field.WRITE, WriteCheck.Result.COMPLETED))) {
             return true;
         }
         return faultTolerance(members, member -> member.inQuorum() || isStillConnected(member))
@@ -201,7 +208,7 @@ final class Assessment {
 
     EnsembleStatus status(long timeMillis) {
         List<Member> members = observations.stream().map(this::member).toList();
-        if (!competingQuorums.isEmpty()) {
+        if (!sides.isEmpty()) {
             return splitBrain(timeMillis, members);
         }
         MemberStatus leaderReport = leader == null ? null : leader.report();
@@ -233,7 +240,6 @@ final class Assessment {
         return new EnsembleStatus(
                 timeMillis,
                 health == Health.HEALTHY && !unknowns.isEmpty() ? Health.UNKNOWN : health,
-                false,
                 stalled && health == Health.UNAVAILABLE
                         ? "No write can complete: too many transaction logs are stalled."
                         : summary(health, members, tolerance),
@@ -243,32 +249,35 @@ final class Assessment {
                 List.copyOf(problems),
                 members,
                 ElectionMerge.of(observations, leader != null),
-                Planner.plans(config, observations));
+                List.of());
     }
 
     /** Returns whether the membership is unknown, and the probed servers are too few to be taken for the whole ensemble. */
     private boolean isPartialView() {
         return config == null
                 && observations.size() < ASSUMED_MEMBERS_MIN
-                && (leader == null || !leader.hasRole("standalone"));
+                && (leader == null || !leader.hasRole(Role.STANDALONE));
     }
 
     /** Omits the other findings, because they compare the members with a single leader. */
     private EnsembleStatus splitBrain(long timeMillis, List<Member> members) {
-        String summary = "Split brain: " + competingQuorums.size()
-                + " leaders accept writes independently. Stop the members of all but one; see \"Split brain\" in docs/runbook.md.";
+        String summary = "Split brain: " + sides.size()
+                + " leaders accept writes independently. See \"Split brain\" in docs/runbook.md.";
         return new EnsembleStatus(
                 timeMillis,
                 Health.UNAVAILABLE,
-                true,
                 summary,
                 self,
                 config,
                 null,
-                competingQuorums,
+                sides.stream().map(SplitBrain::describe).sorted().toList(),
                 members,
                 ElectionMerge.of(observations, true),
-                Planner.plans(config, observations));
+                sides.stream()
+                        .map(side -> side.stream()
+                                .map(server -> Objects.requireNonNull(server.address()))
+                                .toList())
+                        .toList());
     }
 
     /** Returns a sentence for each missing value that may hide a problem. */
@@ -280,7 +289,7 @@ final class Assessment {
                 unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
             }
         }
-        if (config == null && leader != null && leader.hasRole("leader")) {
+        if (config == null && leader != null && leader.hasRole(Role.LEADER)) {
             unknowns.add(
                     "The membership could not be read, so members may be missing. That takes a new session, with credentials that may read /zookeeper/config.");
         }
@@ -295,7 +304,7 @@ final class Assessment {
                                 members,
                                 member -> member.inQuorum()
                                         && !member.diverged()
-                                        && member.report().text(Field.UNCONFIRMED) == null)
+                                        && !member.report().is(Field.UNCONFIRMED))
                         .isEmpty();
     }
 
@@ -342,7 +351,7 @@ final class Assessment {
         if (inQuorum.size() > 1 && inQuorum.stream().allMatch(member -> Alarm.DISK_FULL.isRaised(member.report()))) {
             return "Writes that add data are rejected: every serving member has a full disk.";
         }
-        if (leader != null && leader.hasRole("standalone")) {
+        if (leader != null && leader.hasRole(Role.STANDALONE)) {
             return "The server is standalone and tolerates no failure.";
         }
         int spare = tolerance.getAsInt();

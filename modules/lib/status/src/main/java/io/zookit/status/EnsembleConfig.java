@@ -127,7 +127,7 @@ public record EnsembleConfig(
     }
 
     /** Returns the group and weight lines. */
-    List<String> groupLines() {
+    public List<String> groupLines() {
         return lines().stream().filter(line -> !line.startsWith("server.")).toList();
     }
 

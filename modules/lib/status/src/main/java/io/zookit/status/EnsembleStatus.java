@@ -3,6 +3,7 @@ package io.zookit.status;
 import io.zookit.model.Zxid;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.MemberStatus.PeerField;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.LinkedHashMap;
@@ -20,19 +21,17 @@ import org.jspecify.annotations.Nullable;
  * The status of an ensemble at one moment.
  *
  * @param timeMillis the time of collection, in milliseconds since 1970
- * @param splitBrain whether several leaders have a quorum each
  * @param summary one sentence on the health
  * @param self the id of the member that collected the status, or {@code null} for a tool
  * @param config the membership, or {@code null} if the server is standalone or no member has reported it
  * @param faultTolerance the number of further failures that the quorum survives, or {@code null} without a quorum
  * @param problems one sentence for each finding
  * @param elections the recent elections, newest first
- * @param plans the ways to end the waits or a split brain: the recommended one, and then its alternatives
+ * @param sides the client addresses of each side of a split brain, its leader first, or an empty list. The highest epoch comes first
  */
 public record EnsembleStatus(
         long timeMillis,
         Health health,
-        boolean splitBrain,
         String summary,
         @Nullable Long self,
         @Nullable EnsembleConfig config,
@@ -40,7 +39,7 @@ public record EnsembleStatus(
         List<String> problems,
         List<Member> members,
         List<Election> elections,
-        List<Plan> plans) {
+        List<List<Endpoint>> sides) {
     /** The overall health. */
     public enum Health {
         /** Every member serves, and nothing needs attention. */
@@ -61,7 +60,7 @@ public record EnsembleStatus(
     /**
      * One member, or a given address that could not be assigned to a member.
      *
-     * @param id the server id, or {@code null} if it is not known
+     * @param id the server id, or {@code null} if it is not known, or if another server is the member with that id
      * @param address the client address, or {@code null} if it is not known
      * @param detail an explanation of the state, or {@code null}
      * @param leads whether this is the current leader, or a standalone server
@@ -83,9 +82,15 @@ public record EnsembleStatus(
             @Nullable Long lag,
             boolean diverged,
             MemberStatus report) {
+        /** Returns this server under an id. */
+        public Member withId(long other) {
+            return new Member(
+                    other, address, state, detail, certificateFault, voter, leads, inQuorum, lag, diverged, report);
+        }
+
         /** Returns whether the member has been drained of clients. */
         public boolean draining() {
-            return "true".equals(report.text(Field.DRAINING));
+            return report.is(Field.DRAINING);
         }
 
         /** Returns whether the query has rejected the member's certificate as revoked. The member may still serve other clients. */
@@ -97,6 +102,11 @@ public record EnsembleStatus(
         public String name() {
             return id == null ? String.valueOf(address) : "server " + id;
         }
+    }
+
+    /** Returns whether several leaders have a quorum each. */
+    public boolean splitBrain() {
+        return !sides.isEmpty();
     }
 
     /** Returns the leader, or the standalone server. */
@@ -145,7 +155,7 @@ public record EnsembleStatus(
         MemberStatus leader = leader().map(Member::report).orElse(null);
         return id != null
                 && leader != null
-                && leader.text(Field.QUORUM_CERTIFICATE_SECONDS) != null
+                && leader.has(Field.QUORUM_CERTIFICATE_SECONDS)
                 && "true".equals(leader.peer(id, PeerField.CONNECTED))
                 && member.certificateFault() == CertificateFault.OUT_OF_DATE;
     }
@@ -159,16 +169,16 @@ public record EnsembleStatus(
 
     /** Returns whether the server is standalone. */
     public boolean standalone() {
-        return leader().filter(leader -> "standalone".equals(leader.report().text(Field.ROLE)))
+        return leader().filter(leader -> leader.report().is(Field.ROLE, Role.STANDALONE))
                 .isPresent();
     }
 
-    /** Returns the status as the fields of a JSON object. */
-    public Map<String, @Nullable Object> fields() {
+    /** Returns the status as the fields of a JSON object, with the fields of its plans. */
+    public Map<String, @Nullable Object> fields(List<Map<String, @Nullable Object>> plans) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("time", timeMillis);
         fields.put("health", health.text());
-        fields.put("split_brain", splitBrain);
+        fields.put("split_brain", splitBrain());
         fields.put("summary", summary);
         fields.put("standalone", standalone());
         fields.put("self", self);
@@ -180,7 +190,7 @@ public record EnsembleStatus(
         fields.put("fault_tolerance", faultTolerance);
         fields.put("membership_known", config != null || standalone());
         fields.put("problems", problems);
-        fields.put("plans", plans.stream().map(Plan::fields).toList());
+        fields.put("plans", plans);
         fields.put("members", members.stream().map(this::fields).toList());
         fields.put("elections", elections.stream().map(EnsembleStatus::fields).toList());
         return fields;
@@ -188,7 +198,6 @@ public record EnsembleStatus(
 
     private Map<String, @Nullable Object> fields(Member member) {
         MemberStatus report = member.report();
-        Long zxid = report.number(Field.ZXID);
         ServerLine line =
                 config == null || member.id() == null ? null : config.servers().get(member.id());
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -200,27 +209,27 @@ public record EnsembleStatus(
         fields.put("role", report.text(Field.ROLE));
         fields.put("voter", member.voter());
         fields.put("draining", member.draining());
-        fields.put("zxid", zxid == null ? null : Zxid.text(zxid));
+        fields.put("zxid", zxid(report, Field.ZXID));
+        fields.put("logged_zxid", zxid(report, Field.LOGGED_ZXID));
         fields.put("lag", member.lag());
         fields.put("version", report.text(Field.VERSION));
         fields.put("commit", report.text(Field.COMMIT));
         fields.put("storage", report.text(Field.STORAGE));
-        fields.put("clients", report.number(Field.CLIENTS));
-        fields.put("znodes", report.number(Field.ZNODES));
-        fields.put("heap_headroom_bytes", report.number(Field.HEAP_HEADROOM_BYTES));
-        fields.put("heap_limit_bytes", report.number(Field.HEAP_LIMIT_BYTES));
-        fields.put("disk_headroom_bytes", report.number(Field.DISK_HEADROOM_BYTES));
+        fields.put("clients", report.get(Field.CLIENTS));
+        fields.put("znodes", report.get(Field.ZNODES));
+        fields.put("heap_headroom_bytes", report.get(Field.HEAP_HEADROOM_BYTES));
+        fields.put("heap_limit_bytes", report.get(Field.HEAP_LIMIT_BYTES));
+        fields.put("disk_headroom_bytes", report.get(Field.DISK_HEADROOM_BYTES));
         fields.put("digest", report.text(Field.DIGEST));
-        fields.put("history_seconds", report.number(Field.HISTORY_SECONDS));
+        fields.put("history_seconds", report.get(Field.HISTORY_SECONDS));
         fields.put("diverged", member.diverged());
         fields.put("integrity", report.text(Field.INTEGRITY));
-        Long readable = report.number(Field.READABLE_ZXID);
-        fields.put("readable_zxid", readable == null ? null : Zxid.text(readable));
+        fields.put("readable_zxid", zxid(report, Field.READABLE_ZXID));
         fields.put("wait_reason", report.text(Field.WAIT_REASON));
         fields.put("wait_cause", report.text(Field.WAIT_CAUSE));
         fields.put("write", report.text(Field.WRITE));
-        fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
-        fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));
+        fields.put("certificate_seconds_left", report.get(Field.CERTIFICATE_SECONDS));
+        fields.put("quorum_certificate_seconds_left", report.get(Field.QUORUM_CERTIFICATE_SECONDS));
         List<ActivePlugin> plugins = report.plugins();
         fields.put(
                 "plugins",
@@ -229,6 +238,11 @@ public record EnsembleStatus(
                         : plugins.stream().map(ActivePlugin::fields).toList());
         fields.put("console_url", ConsoleUrl.of(report, line).orElse(null));
         return fields;
+    }
+
+    private static @Nullable String zxid(MemberStatus report, Field<Long> field) {
+        Long zxid = report.get(field);
+        return zxid == null ? null : Zxid.text(zxid);
     }
 
     private static Map<String, @Nullable Object> fields(Election election) {

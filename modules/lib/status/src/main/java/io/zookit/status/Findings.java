@@ -2,8 +2,11 @@ package io.zookit.status;
 
 import io.zookit.model.Zxid;
 import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberStatus.Digest;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Integrity;
 import io.zookit.status.MemberStatus.PeerField;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.MembershipRules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ final class Findings {
 
     /** Returns whether a member can no longer acknowledge transactions. */
     static boolean isStalled(Member member) {
-        return Objects.requireNonNullElse(member.report().number(Field.LOG_STALL_MILLIS), 0L) >= STALLED_MILLIS;
+        return Objects.requireNonNullElse(member.report().get(Field.LOG_STALL_MILLIS), 0L) >= STALLED_MILLIS;
     }
 
     /** Returns whether a member serves, could rejoin after another one's failure, and commit writes to correct data. */
@@ -35,9 +38,10 @@ final class Findings {
                 && !isUndersized(member, leader)
                 && ServerLineCheck.differences(member, leader, config).isEmpty()
                 && !isAtRisk(report)
-                && !"timed_out".equals(report.text(Field.WRITE))
-                && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
+                && !report.is(Field.WRITE, WriteCheck.Result.TIMED_OUT)
+                && Objects.requireNonNullElse(report.get(Field.LOG_STALL_MILLIS), 0L) == 0
                 && !Alarm.DISK_FULL.isRaised(report)
+                && !Alarm.SAVE_FAILING.isRaised(report)
                 && !report.hasUnusableQuorumCertificate();
     }
 
@@ -52,30 +56,30 @@ final class Findings {
         return config != null
                 && config.voters().size() == 1
                 && !member.voter()
-                && "follower".equals(member.report().text(Field.ROLE));
+                && member.report().is(Field.ROLE, Role.FOLLOWER);
     }
 
     private static boolean isAtRisk(MemberStatus report) {
-        return "at_risk".equals(report.text(Field.INTEGRITY));
+        return report.is(Field.INTEGRITY, Integrity.AT_RISK);
     }
 
     private static String describeLeaderless(MemberStatus report) {
-        String integrity = String.valueOf(report.text(Field.INTEGRITY));
-        String diagnosis = report.text(Field.WAIT_DIAGNOSIS);
-        // The plan replaces the member's own remedy, which takes no account of the other members.
-        String advice = diagnosis == null
-                ? report.text(Field.WAIT_ADVICE)
-                : diagnosis + ". See " + report.text(Field.WAIT_REASON) + " in docs/runbook.md";
-        String state =
-                switch (integrity) {
-                    case "damaged", "diverged" -> describeAwaitingRepair(report, integrity);
-                    case "copying" -> "has incomplete data, and serves no clients until it has copied a leader's";
-                    default -> "is running but has no leader";
-                };
-        return advice == null ? state : state + ". " + advice;
+        String state = "is running but has no leader";
+        if (report.awaitsRepair()) {
+            Long readable = report.get(Field.READABLE_ZXID);
+            state = (report.is(Field.INTEGRITY, Integrity.DAMAGED) ? "has corrupt data" : "has diverged data")
+                    + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
+                    + " and serves no clients";
+        } else if (report.is(Field.INTEGRITY, Integrity.COPYING)) {
+            state = "has incomplete data, and serves no clients until it has copied a leader's";
+        }
+        String diagnosis = report.get(Field.WAIT_DIAGNOSIS);
+        return diagnosis == null
+                ? state
+                : state + ". " + diagnosis + ". See " + report.text(Field.WAIT_REASON) + " in docs/runbook.md";
     }
 
-    /** Returns the advice for an absent member of an ensemble that has a leader. Without a leader, the plan gives the advice. */
+    /** Returns where to continue for an absent member of an ensemble that has a leader. Without a leader, there is a plan. */
     private static String nextStep(Member member, @Nullable EnsembleConfig config, boolean connected) {
         Long id = member.id();
         if (member.state() == MemberState.STARTING
@@ -91,21 +95,6 @@ final class Findings {
                 + ". If it is lost for good, see \"Replace a failed server\" in docs/operate/membership.md";
     }
 
-    private static String describeAwaitingRepair(MemberStatus report, String integrity) {
-        Long readable = report.number(Field.READABLE_ZXID);
-        // Members up to 1.2.0 send no advice.
-        String obstacle = report.text(Field.WAIT_ADVICE) != null
-                ? ""
-                : ". Its repair is waiting because " + report.text(Field.REPAIR_OBSTACLE)
-                        + ". See \"Corruption\" in the runbook";
-        return "has " + (integrity.equals("damaged") ? "corrupt" : integrity) + " data"
-                + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
-                + " and serves no clients" + obstacle
-                + (integrity.equals("damaged")
-                        ? ". Only if its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored CONFIG"
-                        : "");
-    }
-
     private static Optional<String> pluginOrCertificateWarning(MemberStatus report) {
         if (!Alarm.PLUGIN_WARNING.isRaised(report)) {
             return certificateWarning(report);
@@ -116,7 +105,7 @@ final class Findings {
     }
 
     private static Optional<String> certificateWarning(MemberStatus report) {
-        Long secondsLeft = report.number(Field.CERTIFICATE_SECONDS);
+        Long secondsLeft = report.get(Field.CERTIFICATE_SECONDS);
         if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
             return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
         }
@@ -145,7 +134,7 @@ final class Findings {
     private static List<String> serverLineProblems(
             Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
         if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
-            return List.of("was started with server.N entries that do not apply. " + MembershipRules.EDIT_REMEDY);
+            return List.of("was started with server.N entries that do not apply. " + MembershipRules.EDIT_RULE);
         }
         List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, leader, config) : List.of();
         return differences.isEmpty()
@@ -166,14 +155,14 @@ final class Findings {
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
         switch (member.state()) {
             case SERVING -> {
-                if ("standalone".equals(report.text(Field.ROLE)) && !member.leads()) {
+                if (report.is(Field.ROLE, Role.STANDALONE) && !member.leads()) {
                     problems.add("is a standalone server, not a member");
-                } else if (member.voter() && "observer".equals(report.text(Field.ROLE))) {
+                } else if (member.voter() && report.is(Field.ROLE, Role.OBSERVER)) {
                     problems.add("is a voter in the leader's membership, but runs as an observer");
 
                 } else if (leader != null && !member.inQuorum()) {
                     problems.add(
-                            "leader".equals(report.text(Field.ROLE))
+                            report.is(Field.ROLE, Role.LEADER)
                                     ? "also acts as a leader. If this persists, it is a split brain"
                                     : "does not follow the current leader");
                 } else if (isMissingVoter(member, config)) {
@@ -190,27 +179,34 @@ final class Findings {
                         + (connected ? ", but still connected to the leader" : "")
                         + (leader == null ? "" : nextStep(member, config, connected)));
         }
+        if (report.is(Field.WAIT_CAUSE, JoinFailure.DUPLICATE_ID)) {
+            problems.add("is a second server with the id " + report.get(Field.ID));
+        }
         problems.addAll(serverLineProblems(member, leader, config));
         if (member.diverged()) {
             problems.add("has a digest mismatch: its data differs from "
-                    + ("mismatch".equals(report.text(Field.DIGEST)) ? "the leader's" : "that of most voters"));
-        } else if ("mismatch".equals(report.text(Field.DIGEST))) {
+                    + (report.is(Field.DIGEST, Digest.MISMATCH) ? "the leader's" : "that of most voters"));
+        } else if (report.is(Field.DIGEST, Digest.MISMATCH)) {
             problems.add("differs from the leader, which has diverged");
         }
-        if ("timed_out".equals(report.text(Field.WRITE))) {
+        if (report.is(Field.WRITE, WriteCheck.Result.TIMED_OUT)) {
             problems.add("did not complete a write in time");
         }
         if (isAtRisk(report)) {
             problems.add("has a corrupt file that a restart needs, and has not replaced it yet");
         }
         pluginOrCertificateWarning(report).ifPresent(problems::add);
-        long stall = Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L);
+        long stall = Objects.requireNonNullElse(report.get(Field.LOG_STALL_MILLIS), 0L);
         if (stall > 0) {
             problems.add("has a transaction log that has made no progress for " + stall + " ms");
         }
         if (Alarm.DISK_LOW.isRaised(report)) {
             problems.add(
                     Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
+        }
+        if (Alarm.SAVE_FAILING.isRaised(report)) {
+            problems.add(
+                    "cannot write to its disk, so it could not take part in an election; see \"Cannot save a value\" in its log");
         }
         if (Alarm.PURGE_FAILING.isRaised(report)) {
             problems.add(

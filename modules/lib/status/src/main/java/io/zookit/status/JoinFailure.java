@@ -4,13 +4,12 @@ import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Why a member cannot join, as far as the reports show it. The codes appear in {@code status --json}, so they must not change. */
-enum JoinFailure {
-    /** Another server with the same id serves, as after a machine was cloned. */
+public enum JoinFailure {
+    /** Another server is the member with this id, as after a machine was cloned. */
     DUPLICATE_ID,
     /** The member's voters or their addresses differ from those of the leader or, without a leader, of another member. */
     SERVER_LINES_DIFFER,
@@ -19,13 +18,12 @@ enum JoinFailure {
     /** The leader closes the connection, and logs why. */
     CONNECTION_CLOSED;
 
-    /** Adds the cause to the report of a member that cannot join. A duplicate loses its id, because it is not that member. */
+    /** Adds the cause to the report of a member that cannot join, unless it has one. */
     static Observation explain(Observation seen, List<Observation> all) {
-        if (all.stream().anyMatch(seen::isDuplicateOf)) {
-            return DUPLICATE_ID.addTo(seen).withId(null);
-        }
-        return seen.waitsFor(WaitReason.CANNOT_JOIN)
-                ? find(seen, all).map(failure -> failure.addTo(seen)).orElse(seen)
+        return seen.report().waitsFor(WaitReason.CANNOT_JOIN) && !seen.report().has(Field.WAIT_CAUSE)
+                ? find(seen, all)
+                        .map(failure -> seen.with(Field.WAIT_CAUSE, failure))
+                        .orElse(seen)
                 : seen;
     }
 
@@ -39,17 +37,5 @@ enum JoinFailure {
             return Optional.of(LEADER_UNREACHABLE);
         }
         return diagnosis.endsWith(Wait.CLOSED) ? Optional.of(CONNECTION_CLOSED) : Optional.empty();
-    }
-
-    boolean isCauseOf(Observation seen) {
-        return code().equals(seen.report().text(Field.WAIT_CAUSE));
-    }
-
-    private Observation addTo(Observation seen) {
-        return seen.with(Field.WAIT_CAUSE, code());
-    }
-
-    private String code() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

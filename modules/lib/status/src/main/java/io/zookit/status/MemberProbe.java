@@ -1,6 +1,8 @@
 package io.zookit.status;
 
+import io.zookit.status.MemberStatus.Digest;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,7 +38,7 @@ final class MemberProbe {
                 version == null ? srvr.text().lines().skip(1).findFirst() : Optional.empty();
         if (progress.isPresent()) {
             MemberStatus starting = MemberStatus.builder()
-                    .set(Field.STATE, MemberState.STARTING.text())
+                    .set(Field.STATE, MemberState.STARTING)
                     .build();
             return Observation.of(server, starting, MemberStatus.printable(progress.get()));
         }
@@ -56,8 +58,8 @@ final class MemberProbe {
         Long id = seen.id();
         Endpoint address = seen.address();
         // Only Zookit reports an epoch.
-        boolean withholds = seen.report().text(Field.EPOCH) != null
-                && seen.report().config().isEmpty();
+        boolean withholds =
+                seen.report().has(Field.EPOCH) && seen.report().config().isEmpty();
         if (id == null || address == null || !(seen.mayServeOthers() || (inMember && withholds))) {
             return seen;
         }
@@ -72,7 +74,7 @@ final class MemberProbe {
     private static MemberStatus markWithheld(MemberStatus report) {
         boolean known = report.config().isPresent()
                 || Stream.of(Field.ALARMS, Field.DISK_HEADROOM_BYTES, Field.HEAP_LIMIT_BYTES)
-                        .anyMatch(field -> report.text(field) != null);
+                        .anyMatch(report::has);
         return known
                 ? report
                 : report.toBuilder()
@@ -107,24 +109,24 @@ final class MemberProbe {
         boolean serves = mode != null && !mode.equals("read-only");
         Integer connections = srvr.connections();
         MemberStatus.Builder report = MemberStatus.builder()
-                .set(Field.STATE, (serves ? MemberState.SERVING : MemberState.LEADERLESS).text())
-                .set(Field.ROLE, mode)
+                .set(Field.STATE, serves ? MemberState.SERVING : MemberState.LEADERLESS)
+                .setText(Field.ROLE, mode)
                 .set(Field.VERSION, srvr.version())
                 .set(Field.ZXID, srvr.zxid())
                 // The count includes the connection of this query.
-                .set(Field.CLIENTS, connections == null ? null : Math.max(0, connections - 1))
-                .set(Field.ZNODES, srvr.znodes())
-                .set(Field.LOG_STALL_MILLIS, srvr.logStallMillis());
+                .set(Field.CLIENTS, connections == null ? null : Math.max(0, connections - 1L))
+                .setText(Field.ZNODES, srvr.znodes())
+                .setText(Field.LOG_STALL_MILLIS, srvr.logStallMillis());
         if (serves) {
             String conf = tryCommand(server, "conf");
             if (EnsembleConfig.parse(conf).isPresent()) {
-                report.set(Field.ID, SrvrResponse.find("serverId=([0-9]+)", conf))
+                report.setText(Field.ID, SrvrResponse.find("serverId=([0-9]+)", conf))
                         .config(conf);
             }
             String mismatches =
                     SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", tryCommand(server, "mntr"));
             if (mismatches != null) {
-                report.set(Field.DIGEST, mismatches.equals("0") ? "ok" : "mismatch");
+                report.set(Field.DIGEST, mismatches.equals("0") ? Digest.OK : Digest.MISMATCH);
             }
         }
         return report.build();
@@ -132,8 +134,7 @@ final class MemberProbe {
 
     /** Adds the membership and the server id, by a {@link MembershipLookup}, to the report of a serving member that lacks them. */
     private MemberStatus withIdentity(Endpoint server, MemberStatus report) {
-        boolean inEnsemble = MemberState.SERVING.text().equals(report.text(Field.STATE))
-                && !"standalone".equals(report.text(Field.ROLE));
+        boolean inEnsemble = report.is(Field.STATE, MemberState.SERVING) && !report.is(Field.ROLE, Role.STANDALONE);
         if (!inEnsemble || report.config().isPresent()) {
             return report;
         }
@@ -143,13 +144,13 @@ final class MemberProbe {
         }
         MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
         // A report without an epoch comes from Apache ZooKeeper, whose config znode may be outdated.
-        completed.set(Field.UNVERIFIED_LINES, report.text(Field.EPOCH) == null ? true : null);
+        completed.set(Field.UNVERIFIED_LINES, report.has(Field.EPOCH) ? null : true);
         MemberStatus details = found.get().details();
         // Behind a load balancer, the session may have reached another member.
-        if (details != null && Objects.equals(details.number(Field.ID), report.number(Field.ID))) {
+        if (details != null && Objects.equals(details.get(Field.ID), report.get(Field.ID))) {
             completed.addMissing(details);
         }
-        if (report.number(Field.ID) == null) {
+        if (!report.has(Field.ID)) {
             int idByte = found.get().idByte();
             long id = EnsembleConfig.parse(found.get().config())
                     .map(config -> config.idWithLowByte(idByte))

@@ -1,9 +1,9 @@
 package io.zookit.status;
 
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.WaitReason;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +24,8 @@ record Observation(
         MemberStatus report) {
     /** Returns the observation of a member that has responded. */
     static Observation of(Endpoint address, MemberStatus report, @Nullable String detail) {
-        MemberState state = MemberState.UNKNOWN;
-        for (MemberState each : MemberState.values()) {
-            if (each.text().equals(report.text(Field.STATE))) {
-                state = each;
-            }
-        }
-        return new Observation(report.number(Field.ID), address, state, detail, CertificateFault.NONE, report);
+        MemberState state = Objects.requireNonNullElse(report.get(Field.STATE), MemberState.UNKNOWN);
+        return new Observation(report.get(Field.ID), address, state, detail, CertificateFault.NONE, report);
     }
 
     /** Returns the observation of a member that has not responded. */
@@ -59,41 +54,34 @@ record Observation(
     }
 
     Observation withWrite(WriteCheck.Result result) {
-        if (result == WriteCheck.Result.NOT_CHECKED || !serves()) {
-            return this;
-        }
-        String text = result == WriteCheck.Result.COMPLETED ? "completed" : "timed_out";
-        return with(Field.WRITE, text);
+        return result == WriteCheck.Result.NOT_CHECKED || !serves() ? this : with(Field.WRITE, result);
     }
 
-    Observation with(Field field, Object value) {
+    <T> Observation with(Field<T> field, T value) {
         MemberStatus changed = report.toBuilder().set(field, value).build();
         return new Observation(id, address, state, detail, certificateFault, changed);
     }
 
-    boolean waitsFor(WaitReason... reasons) {
-        return report.waitReason().filter(List.of(reasons)::contains).isPresent();
+    boolean awaitsOperator() {
+        return report.has(Field.WAIT_REASON) && !report.waitsFor(WaitReason.ELECTING, WaitReason.SYNCHRONIZING);
     }
 
-    /** Returns whether this server waits for an operator, while another one with its id serves. */
-    boolean isDuplicateOf(Observation other) {
-        return id != null
-                && id.equals(other.id)
-                && other.serves()
-                && report.waitReason().isPresent()
-                && !waitsFor(WaitReason.ELECTING, WaitReason.SYNCHRONIZING);
+    /** Returns false if this server reports another leader. */
+    boolean mayFollow(Observation leader) {
+        Long named = report.get(Field.LEADER);
+        return named == null || named.equals(leader.id);
     }
 
     boolean responded() {
-        return report.text(Field.STATE) != null;
+        return report.has(Field.STATE);
     }
 
     boolean serves() {
         return state == MemberState.SERVING;
     }
 
-    boolean hasRole(String role) {
-        return serves() && role.equals(report.text(Field.ROLE));
+    boolean hasRole(Role role) {
+        return serves() && report.is(Field.ROLE, role);
     }
 
     /** Returns whether the member rejected the probe for a reason that other clients may not share. */

@@ -1,6 +1,5 @@
 package io.zookit.status;
 
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -19,9 +18,7 @@ public enum PasswordStatus {
 
     /** Returns the value that a member has reported, if any. */
     public static Optional<PasswordStatus> of(MemberStatus status) {
-        return Arrays.stream(values())
-                .filter(each -> each.toString().equals(status.text(MemberStatus.Field.SESSION_PASSWORDS)))
-                .findFirst();
+        return Optional.ofNullable(status.get(MemberStatus.Field.SESSION_PASSWORDS));
     }
 
     @Override

@@ -25,7 +25,7 @@ final class RevocationFindings {
                         + " Install a new key and certificate, or stop it."));
         // The two ports usually share their file, so a member is named once.
         Set<String> named = new HashSet<>();
-        for (Field port : List.of(Field.CLIENT_REVOCATIONS, Field.QUORUM_REVOCATIONS)) {
+        for (Field<String> port : List.of(Field.CLIENT_REVOCATIONS, Field.QUORUM_REVOCATIONS)) {
             List<Revocations> all = members.stream()
                     .flatMap(member -> revocations(member, port))
                     .sorted(Comparator.comparingLong(Revocations::count).reversed())
@@ -42,7 +42,7 @@ final class RevocationFindings {
         return found;
     }
 
-    private static Stream<Revocations> revocations(Member member, Field port) {
+    private static Stream<Revocations> revocations(Member member, Field<String> port) {
         String text = String.valueOf(member.report().text(port));
         int comma = text.indexOf(',');
         return text.matches("[0-9]{1,18},.+")
@@ -50,7 +50,7 @@ final class RevocationFindings {
                 : Stream.empty();
     }
 
-    private static String lacking(Revocations own, Revocations other, Field port) {
+    private static String lacking(Revocations own, Revocations other, Field<String> port) {
         return name(own.member) + " lacks a revocation that "
                 + (other.member.id() == null ? other.member.name() : "server " + other.member.id())
                 + " has (revoked certificates: " + own.count + " and " + other.count

@@ -1,6 +1,7 @@
 package io.zookit.status;
 
 import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.ServerLine;
 import java.util.List;
@@ -18,7 +19,7 @@ final class ServerLineCheck {
         return leader.report()
                 .verifiedConfig()
                 .or(() -> reported.flatMap(unverified -> all.stream()
-                        .filter(server -> server.hasRole("follower"))
+                        .filter(server -> server.hasRole(Role.FOLLOWER))
                         .flatMap(server -> server.report().verifiedConfig().stream())
                         .filter(config -> config.version() == 0 || config.version() >= version)
                         .findFirst()))
@@ -35,8 +36,8 @@ final class ServerLineCheck {
             return List.of();
         }
         // A follower evidently reaches its leader.
-        own = withHostOf(reference, leader == null ? null : leader.number(MemberStatus.Field.ID), own);
-        if (member.report().text(MemberStatus.Field.HOST_ALIAS) != null) {
+        own = withHostOf(reference, leader == null ? null : leader.get(MemberStatus.Field.ID), own);
+        if (member.report().is(MemberStatus.Field.HOST_ALIAS)) {
             own = withHostOf(reference, member.id(), own);
         }
         return MembershipDifferences.between(own.voterLines(), reference.voterLines());
@@ -102,7 +103,7 @@ final class ServerLineCheck {
                 && voter.serves()
                 && voter.report().verifiedConfig().isEmpty();
         // Apache ZooKeeper, which reports no epoch, returns its lines for conf.
-        String command = voter.report().text(MemberStatus.Field.EPOCH) == null ? "conf" : MemberStatus.COMMAND;
+        String command = voter.report().has(MemberStatus.Field.EPOCH) ? MemberStatus.COMMAND : "conf";
         return isUnchecked
                 ? "its server.N entries were not checked; add " + command + " to its 4lw.commands.whitelist"
                 : null;

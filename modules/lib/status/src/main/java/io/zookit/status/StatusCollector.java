@@ -1,6 +1,7 @@
 package io.zookit.status;
 
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +78,11 @@ public final class StatusCollector {
 
     /** Like {@link #collect(List)}, and also tests a write through each serving member. */
     public EnsembleStatus collect(List<Endpoint> servers, WriteCheck writes) throws InterruptedException {
-        List<Observation> given = tasks.map(servers, this::observe, StatusCollector::timedOut);
+        // The result must not depend on the order of the addresses.
+        List<Endpoint> sorted = servers.stream()
+                .sorted(Comparator.comparing(Endpoint::toString))
+                .toList();
+        List<Observation> given = tasks.map(sorted, this::observe, StatusCollector::timedOut);
         givenAddresses.update(given);
         EnsembleConfig members = adoptConfig(given);
         if (members != null) {
@@ -84,10 +90,12 @@ public final class StatusCollector {
             List<Observation> own = tasks.map(given, seen -> givenAddresses.atOwnAddress(seen, members), seen -> seen);
             // A given address may lead to a clone of the member that responds at its own address.
             Stream<Observation> clones = given.stream()
-                    .filter(seen -> !own.contains(seen) && own.stream().anyMatch(seen::isDuplicateOf));
+                    .filter(seen ->
+                            !own.contains(seen) && own.stream().anyMatch(other -> ServerIds.areDifferent(seen, other)));
             given = Stream.concat(own.stream(), clones).toList();
         }
-        return complete(given, null, writes);
+        Observation first = given.get(sorted.indexOf(servers.get(0)));
+        return complete(given, Objects.requireNonNull(first.address()).port(), null, writes);
     }
 
     /**
@@ -98,24 +106,25 @@ public final class StatusCollector {
      */
     public EnsembleStatus collect(Endpoint address, Supplier<MemberStatus> local) throws InterruptedException {
         MemberStatus own = local.get();
-        Long id = own.number(Field.ID);
+        Long id = own.get(Field.ID);
         Endpoint reachable = own.config()
                 .map(members -> id == null ? null : members.servers().get(id))
                 .map(line -> line.reachable(address))
                 .orElse(address);
-        return complete(List.of(Observation.of(reachable, own, null)), local, WriteCheck.NONE);
+        return complete(List.of(Observation.of(reachable, own, null)), reachable.port(), local, WriteCheck.NONE);
     }
 
     /**
      * Extends the first observations to the whole ensemble, and assesses it.
      *
+     * @param usualPort the client port to try for a member whose address is not known
      * @param local supplies the status of the collecting member, or is {@code null} in a tool
      */
-    private EnsembleStatus complete(List<Observation> given, @Nullable Supplier<MemberStatus> local, WriteCheck writes)
+    private EnsembleStatus complete(
+            List<Observation> given, int usualPort, @Nullable Supplier<MemberStatus> local, WriteCheck writes)
             throws InterruptedException {
         List<Observation> all = new ArrayList<>(given);
         Long self = local == null ? null : given.get(0).id();
-        int usualPort = Objects.requireNonNull(given.get(0).address()).port();
         discoverMembers(all, usualPort);
         discoverOtherQuorums(all, usualPort);
         Map<Endpoint, WriteCheck.Result> written = checkWrites(all, writes);
@@ -139,8 +148,10 @@ public final class StatusCollector {
 
     private EnsembleStatus assess(List<Observation> all, @Nullable Long self) throws InterruptedException {
         EnsembleConfig members = adoptConfig(all);
-        List<Observation> checked =
-                tasks.map(all, seen -> ServerLineCheck.checkAlias(seen, members, network), seen -> seen);
+        List<Observation> checked = tasks.map(
+                all,
+                seen -> ServerIds.checkHost(ServerLineCheck.checkAlias(seen, members, network), all, members, network),
+                seen -> seen);
         return new Assessment(members, checked, self).status(wallMillis.getAsLong());
     }
 
@@ -173,10 +184,25 @@ public final class StatusCollector {
                 .distinct()
                 .toList();
         for (EnsembleConfig other : others) {
-            List<Observation> found = tasks.map(
-                    missing(other, all), member -> discover(member, usualPort, Set.of()), member -> timedOut(null));
+            // The other side may use the id of a member for another server.
+            List<ServerLine> unknown = other.servers().values().stream()
+                    .filter(member -> all.stream().noneMatch(seen -> isAt(seen, member)))
+                    .toList();
+            List<Observation> found =
+                    tasks.map(unknown, member -> discover(member, usualPort, Set.of()), member -> timedOut(null));
             found.stream().filter(Observation::serves).forEach(all::add);
         }
+    }
+
+    /** Returns whether a server has the id of a line and, as far as it reports, its address. */
+    private static boolean isAt(Observation seen, ServerLine member) {
+        return Objects.equals(seen.id(), member.id())
+                && seen.report()
+                        .config()
+                        .flatMap(own -> line(own, seen))
+                        .map(ServerLine::quorumAddress)
+                        .filter(own -> !own.isWildcard() && !own.equals(member.quorumAddress()))
+                        .isEmpty();
     }
 
     /** Tests a write through each serving member, and returns the results of those that could be checked. */
@@ -199,15 +225,29 @@ public final class StatusCollector {
     private @Nullable EnsembleConfig adoptConfig(List<Observation> all) {
         Assessment.leader(all)
                 .flatMap(leader -> ServerLineCheck.reference(leader, all))
-                .or(() -> all.stream()
-                        .flatMap(seen -> seen.report().config().stream())
-                        .max(Comparator.comparingLong(EnsembleConfig::version)))
+                .or(() -> newestConfig(all))
                 .ifPresent(newest -> config = newest);
         EnsembleConfig members = config;
         if (members != null) {
             book.update(members, all);
         }
         return members;
+    }
+
+    /** Of several memberships with the highest version, returns the one whose lines most servers confirm. */
+    private static Optional<EnsembleConfig> newestConfig(List<Observation> all) {
+        Map<ServerLine, Long> confirmations = all.stream()
+                // A clone's own line confirms nothing.
+                .flatMap(seen -> seen.report().config().stream()
+                        .flatMap(own -> own.servers().values().stream())
+                        .filter(line -> !Objects.equals(seen.id(), line.id())))
+                .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
+        return all.stream()
+                .flatMap(seen -> seen.report().config().stream())
+                .max(Comparator.comparingLong(EnsembleConfig::version)
+                        .thenComparingLong(each -> each.servers().values().stream()
+                                .mapToLong(line -> confirmations.getOrDefault(line, 0L))
+                                .sum()));
     }
 
     private static Optional<ServerLine> line(EnsembleConfig members, Observation seen) {
@@ -226,7 +266,7 @@ public final class StatusCollector {
      */
     private void assignIds(EnsembleConfig members, List<Observation> all) throws InterruptedException {
         List<Observation> anonymous = all.stream()
-                .filter(seen -> seen.id() == null && !seen.hasRole("standalone"))
+                .filter(seen -> seen.id() == null && !seen.hasRole(Role.STANDALONE))
                 .toList();
         if (anonymous.isEmpty()) {
             return;
@@ -290,7 +330,7 @@ public final class StatusCollector {
             Observation seen = probe.query(address);
             // A response without a server id from a guessed loopback address may come from any member on this host.
             boolean isMember = seen.id() == null
-                    ? !seen.hasRole("standalone") && !(isGuess && address.isLoopback())
+                    ? !seen.hasRole(Role.STANDALONE) && !(isGuess && address.isLoopback())
                     : seen.id() == member.id();
             return isMember ? seen.withId(member.id()) : checkWithoutAddress(member);
         } catch (ProbeException failure) {

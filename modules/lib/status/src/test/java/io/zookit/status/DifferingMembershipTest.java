@@ -90,7 +90,7 @@ class DifferingMembershipTest {
                 status(zookit(1, "leader", THREE), zookit(3, "follower", THREE).set(Field.UNAPPLIED_LINES, true));
         assertEquals(Health.DEGRADED, status.health());
         assertEquals(1, status.faultTolerance());
-        assertTrue(status.problems().get(0).contains("zkTool.sh member"));
+        assertTrue(status.problems().get(0).contains("apply only if all members stop"));
     }
 
     @Test
@@ -109,8 +109,8 @@ class DifferingMembershipTest {
     private static MemberStatus.Builder apache(long id, String role, String lines) {
         return MemberStatus.builder()
                 .set(Field.ID, id)
-                .set(Field.STATE, "serving")
-                .set(Field.ROLE, role)
+                .set(Field.STATE, MemberState.SERVING)
+                .setText(Field.ROLE, role)
                 .set(Field.ZXID, 0x100000002L)
                 .config(lines);
     }

@@ -22,7 +22,7 @@ class ElectionMergeTest {
 
     private static Observation member(Election... elections) {
         MemberStatus report = MemberStatus.builder()
-                .set(Field.STATE, "serving")
+                .set(Field.STATE, MemberState.SERVING)
                 .set(Field.ID, elections[0].member())
                 .elections(List.of(elections))
                 .build();

@@ -46,8 +46,8 @@ class PlannedChangeTest {
     private static MemberStatus.Builder serving(long id, String role) {
         return MemberStatus.builder()
                 .set(Field.ID, id)
-                .set(Field.STATE, "serving")
-                .set(Field.ROLE, role);
+                .set(Field.STATE, MemberState.SERVING)
+                .setText(Field.ROLE, role);
     }
 
     private static EnsembleStatus status(MemberStatus.Builder leader, Observation third) {

@@ -48,8 +48,8 @@ class RevocationFindingsTest {
                 ADDRESS,
                 MemberStatus.builder()
                         .set(Field.ID, id)
-                        .set(Field.STATE, "serving")
-                        .set(Field.ROLE, id == leader ? "leader" : "follower")
+                        .set(Field.STATE, MemberState.SERVING)
+                        .setText(Field.ROLE, id == leader ? "leader" : "follower")
                         .set(Field.LEADER, leader)
                         .peer(3, PeerField.CONNECTED, true)
                         .set(Field.CLIENT_REVOCATIONS, revocations)

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.status.EnsembleStatus.Health;
+import io.zookit.status.MemberStatus.Digest;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.MemberStatus.PeerField;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.status.ProbeException.Kind;
 import io.zookit.wire.Endpoint;
 import java.util.List;
@@ -80,19 +82,22 @@ class StatusCollectorTest {
     private static MemberStatus.Builder leaderless(long id) {
         return MemberStatus.builder()
                 .set(Field.ID, id)
-                .set(Field.STATE, "leaderless")
+                .set(Field.STATE, MemberState.LEADERLESS)
                 .set(Field.ZXID, ZXID)
                 .config(CLASSIC);
     }
 
     private static MemberStatus.Builder serving(long id, String role) {
-        return leaderless(id).set(Field.STATE, "serving").set(Field.ROLE, role).set(Field.EPOCH, 5);
+        return leaderless(id)
+                .set(Field.STATE, MemberState.SERVING)
+                .setText(Field.ROLE, role)
+                .set(Field.EPOCH, 5);
     }
 
     /** Puts a server with the given status at an address, replacing any server that is there. */
     private void addZookit(String address, MemberStatus.Builder builder) {
         MemberStatus status = builder.build();
-        String srvr = status.text(Field.ROLE) == null ? NOT_SERVING : "Zookeeper version: 3.9.6-zookit-1, built on\n";
+        String srvr = !status.has(Field.ROLE) ? NOT_SERVING : "Zookeeper version: 3.9.6-zookit-1, built on\n";
         network.servers.put(address, command -> command.equals("srvr") ? srvr : status.format());
     }
 
@@ -187,8 +192,8 @@ class StatusCollectorTest {
     @Test
     void theLeaderHasDivergedOnlyIfAMajorityAgreesAgainstIt() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch"));
-        addZookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, "mismatch"));
+        addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, Digest.MISMATCH));
+        addZookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, Digest.MISMATCH));
         assertEquals(List.of(true, false, true), divergedFlags(collect("zk1")));
         addZookit(
                 "zk2:2181",
@@ -210,18 +215,20 @@ class StatusCollectorTest {
     @Test
     void aCloneAtAGivenAddressIsListedBesideTheMember() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("clone:2181", leaderless(3).set(Field.WAIT_REASON, "cannot_join"));
+        addZookit("clone:2181", leaderless(3).setText(Field.WAIT_REASON, "cannot_join"));
         EnsembleStatus status = collect("zk1,clone");
         assertEquals("1:serving 2:serving 3:serving null:leaderless", states(status));
-        assertEquals(List.of("clone:2181"), status.plans().get(0).steps().get(0).lines());
+        assertEquals(
+                List.of("clone:2181 is a second server with the id 3."),
+                status.problems().subList(1, 2));
     }
 
     @Test
     void theWildcardInAMembersOwnLineDoesNotReplaceAGivenAddress() throws InterruptedException {
         MemberStatus.Builder singleMember = MemberStatus.builder()
                 .set(Field.ID, 1)
-                .set(Field.STATE, "serving")
-                .set(Field.ROLE, "leader")
+                .set(Field.STATE, MemberState.SERVING)
+                .set(Field.ROLE, Role.LEADER)
                 .config("server.1=0.0.0.0:2888:3888");
         addZookit("zk2:2181", singleMember);
         addZookit("0.0.0.0:2181", singleMember);
@@ -235,7 +242,7 @@ class StatusCollectorTest {
         assertEquals("1:serving 2:serving 3:serving", states(status));
         assertEquals(Health.HEALTHY, status.health());
         assertEquals(1, status.faultTolerance());
-        assertEquals(2L, status.fields().get("leader"));
+        assertEquals(2L, status.fields(List.of()).get("leader"));
     }
 
     private static Endpoint addressOf(long id, EnsembleStatus status) {
@@ -268,7 +275,7 @@ class StatusCollectorTest {
                 "zk2:2181",
                 MemberStatus.builder()
                         .set(Field.ID, 2)
-                        .set(Field.STATE, "leaderless")
+                        .set(Field.STATE, MemberState.LEADERLESS)
                         .config("server.2=other:1:2"));
         assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
     }
@@ -417,7 +424,7 @@ class StatusCollectorTest {
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:leaderless", states(status));
         assertEquals(9, status.member(1).orElseThrow().lag());
-        assertEquals(3, status.member(1).orElseThrow().report().number(Field.CLIENTS));
+        assertEquals(3, status.member(1).orElseThrow().report().get(Field.CLIENTS));
     }
 
     @Test
@@ -440,7 +447,8 @@ class StatusCollectorTest {
     void resourceProblemsDegradeTheHealth() throws InterruptedException {
         addHealthyEnsemble();
         addZookit(
-                "zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch").set(Field.DISK_HEADROOM_BYTES, 0));
+                "zk1:2181",
+                serving(1, "follower").set(Field.DIGEST, Digest.MISMATCH).set(Field.DISK_HEADROOM_BYTES, 0));
         addZookit(
                 "zk3:2181",
                 serving(3, "follower").set(Field.HEAP_HEADROOM_BYTES, 9).set(Field.HEAP_LIMIT_BYTES, 100));
@@ -483,15 +491,15 @@ class StatusCollectorTest {
     private static MemberStatus.Builder restricted(long id, String role) {
         return MemberStatus.builder()
                 .set(Field.ID, id)
-                .set(Field.STATE, "serving")
-                .set(Field.ROLE, role)
+                .set(Field.STATE, MemberState.SERVING)
+                .setText(Field.ROLE, role)
                 .set(Field.EPOCH, 5);
     }
 
     @Test
     void withheldFiguresCauseTheSameFindings() throws InterruptedException {
         addHealthyEnsemble();
-        for (Field field : List.of(
+        for (Field<Long> field : List.of(
                 Field.DISK_HEADROOM_BYTES,
                 Field.HEAP_HEADROOM_BYTES,
                 Field.CERTIFICATE_SECONDS,
@@ -504,7 +512,7 @@ class StatusCollectorTest {
                 EnsembleStatus open = collect("zk1");
                 addZookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
                 EnsembleStatus withheld = collect("zk1");
-                assertFalse(value == 0 && withheld.health() == Health.HEALTHY, field.name());
+                assertFalse(value == 0 && withheld.health() == Health.HEALTHY, withheld::toString);
                 assertEquals(open.problems(), withheld.problems());
                 assertEquals(open.faultTolerance(), withheld.faultTolerance());
                 assertNull(withheld.member(3).orElseThrow().report().text(field));
@@ -535,12 +543,12 @@ class StatusCollectorTest {
         for (String servers : List.of("zk1,zk2,zk3", "zk1,zk2", "zk1,zk3", "zk2", "zk3")) {
             EnsembleStatus status = collect(servers);
             assertEquals(Health.UNAVAILABLE, status.health(), servers);
-            assertEquals(true, status.fields().get("split_brain"));
+            assertEquals(true, status.fields(List.of()).get("split_brain"));
             assertNull(status.faultTolerance());
             assertProblems(
                     status,
-                    "Server 1 leads the servers [1] in epoch 1005.",
-                    "Server 2 leads the servers [2, 3] in epoch 5.");
+                    "Server 1 leads the servers [1] in epoch 1005, at zk1:2181.",
+                    "Server 2 leads the servers [2, 3] in epoch 5, at zk2:2181.");
         }
         network.unreachableHosts.add("zk3");
         assertFalse(collect("zk2").splitBrain());
@@ -601,7 +609,9 @@ class StatusCollectorTest {
 
     @Test
     void withoutTheMembershipOnlyThreeAddressesShowAnOutage() throws InterruptedException {
-        addZookit("zk1:2181", restricted(1, null).set(Field.STATE, "leaderless").set(Field.ALARMS, ""));
+        addZookit(
+                "zk1:2181",
+                restricted(1, null).set(Field.STATE, MemberState.LEADERLESS).set(Field.ALARMS, ""));
         assertEquals(Health.UNKNOWN, collect("zk1").health());
         assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
         assertEquals(Health.UNAVAILABLE, collect("zk1,zk2,zk3").health());

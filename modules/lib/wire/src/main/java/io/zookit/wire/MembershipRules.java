@@ -34,9 +34,9 @@ public final class MembershipRules {
     /** The member attribute that is present while a server's edited lines have not taken effect. */
     public static final String UNAPPLIED_ATTRIBUTE = "lines.unapplied";
 
-    /** How to make edited lines take effect, as a sentence without the final period. */
-    public static final String EDIT_REMEDY =
-            "With reconfigEnabled=true, edited server.N entries apply only if all members stop and then start with them. To change a running ensemble, use zkTool.sh member";
+    /** When edited lines take effect, as a sentence without the final period. */
+    public static final String EDIT_RULE =
+            "With reconfigEnabled=true, edited server.N entries apply only if all members stop and then start with them";
 
     private static final String LINES = "#lines=";
 

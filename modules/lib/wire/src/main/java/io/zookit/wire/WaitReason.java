@@ -1,12 +1,11 @@
 package io.zookit.wire;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Why a running member does not vote, lead or serve, and what the operator can do. {@code WaitReasonsIT} causes each reason, and
+ * Why a running member does not vote, lead or serve. {@code WaitReasonsIT} causes each reason, and
  * executes the plan that {@code status} derives from it.
  */
 public enum WaitReason {
@@ -53,30 +52,8 @@ public enum WaitReason {
         return cause;
     }
 
-    /** Returns the alternatives, the safest first. */
-    public List<Remedy> remedies(boolean observer) {
-        Remedy keepOwnData = observer ? Remedy.FORCE_MEMBER : Remedy.EMPTY_OTHERS;
-        return switch (this) {
-            case ELECTING -> List.of(Remedy.WAIT);
-            case SYNCHRONIZING -> List.of(Remedy.WAIT, Remedy.RAISE_INIT_LIMIT);
-            case NO_QUORUM -> List.of(Remedy.START_VOTERS, Remedy.RECONNECT_ALL, Remedy.FORCE_NEWEST);
-            case NO_PREVIOUS_QUORUM -> List.of(Remedy.START_VOTERS, Remedy.UNDO_EDIT, Remedy.APPLY_EDIT);
-            case VOTERS_ABSTAIN -> List.of(Remedy.START_VOTERS);
-            case CANNOT_JOIN -> List.of(Remedy.RECONNECT_MEMBER, Remedy.RECONNECT_ALL);
-            case MISSING_DATA -> List.of(Remedy.START_VOTERS, Remedy.VOTE_WITHOUT_DATA);
-            case STORAGE_STALLED -> List.of(Remedy.RESTORE_DISK);
-            case CONFLICT_WITH_LEADER -> List.of(Remedy.KEEP_LEADER, keepOwnData);
-            case CONFLICT_WITHOUT_LEADER -> List.of(Remedy.START_VOTERS, keepOwnData);
-            case REPAIR_NEEDS_LEADER -> List.of(Remedy.START_VOTERS, Remedy.FORCE_NEWEST);
-            case REPAIR_NOT_AUTOMATIC -> List.of(Remedy.REPAIR);
-            case REPAIR_BLOCKED -> List.of(Remedy.UNBLOCK_REPAIR);
-            case REPAIR_WOULD_LOSE_DATA -> List.of(Remedy.KEEP_LEADER, Remedy.FORCE_MEMBER);
-            case SHADOW_WITHOUT_LEADER -> List.of(Remedy.CHECK_SHADOW, Remedy.EMPTY_SHADOW);
-        };
-    }
-
     /** Returns a wait for this reason, with a phrase that names the servers or values concerned. */
     public Wait with(String detail) {
-        return new Wait(this, detail, "", false);
+        return new Wait(this, detail, "");
     }
 }

@@ -54,6 +54,7 @@ class LayoutRulesTest {
             Map.entry("tls", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("sasl", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("status", Set.of("io.zookit.json", "io.zookit.model", "io.zookit.wire")),
+            Map.entry("planner", Set.of("io.zookit.model", "io.zookit.status")),
             Map.entry("tree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
@@ -161,6 +162,7 @@ class LayoutRulesTest {
                             "io.zookit.tree",
                             "io.zookit.wire",
                             "io.zookit.backup",
+                            "io.zookit.planner",
                             "io.zookit.status",
                             "io.zookit.client",
                             "info.picocli")),
@@ -264,6 +266,18 @@ class LayoutRulesTest {
             }
         }
         assertNone(violations);
+    }
+
+    /** Reason: a server reports facts, and must run without the code that gives advice. Optional dependencies count too. */
+    @Test
+    void onlyTheCommandLineRequiresThePlanner() {
+        assertEquals(
+                List.of("cli"),
+                SOURCE_TREE.all().stream()
+                        .filter(part -> part.descriptor().requires().stream()
+                                .anyMatch(requires -> requires.name().equals("io.zookit.planner")))
+                        .map(SourceModule::name)
+                        .toList());
     }
 
     /** Reason: a module outside the groups would escape all rules. */

@@ -58,7 +58,7 @@ class ResyncTest {
     }
 
     private static long epoch(Server server) {
-        return MemberStatus.parse(server.command("memb")).orElseThrow().number(MemberStatus.Field.EPOCH);
+        return MemberStatus.parse(server.command("memb")).orElseThrow().get(MemberStatus.Field.EPOCH);
     }
 
     private static MemberRecord values(Server server) {
@@ -104,6 +104,34 @@ class ResyncTest {
                     Set.of(1L, 2L, 3L),
                     MembershipText.parse(values(member).membership()).servers().keySet());
             assertJoins(ensemble, observer ? Role.OBSERVING : Role.FOLLOWING);
+        }
+    }
+
+    @Test
+    void theCommandsOfAPlanReturnAMemberThatHasRunStandalone() throws IOException {
+        try (Ensemble ensemble = ensemble(3, "reconfigEnabled", false)) {
+            ensemble.start(1, 2, 3);
+            znodes.write(ensemble.server(1), 3);
+            Server member = ensemble.server(1);
+            member.tool("resync", "--dry-run").expect(0, "can be moved");
+            member.tool("resync", "--force").expect(3, "is in use");
+            List<String> lines = member.config().entries().stream()
+                    .filter(entry -> entry.key().startsWith("server."))
+                    .map(entry -> entry.key() + "=" + entry.value())
+                    .toList();
+            member.stop();
+            lines.forEach(line -> member.set(line.split("=")[0], null));
+            member.set("standaloneEnabled", true).start().awaitStatus("fork=none");
+            member.stop();
+
+            member.tool("set-members", "server.1=HOST:QUORUM_PORT:ELECTION_PORT")
+                    .expect(2, "Nothing was changed");
+            member.tool("set-members", "dataDir=/elsewhere").expect(2, "is not a server.N");
+            member.tool("set-members", lines.toArray(String[]::new)).expect(0, "The old configuration is kept");
+            member.tool("resync", "--force").expect(0, "The old data is kept");
+            assertEquals(0, values(member).highestEpoch());
+            lines.forEach(line -> member.set(line.split("=")[0], line.split("=")[1]));
+            assertJoins(ensemble, Role.FOLLOWING);
         }
     }
 

@@ -47,7 +47,14 @@ final class CommandGroups implements IHelpSectionRenderer {
                     List.of("verify", "summary", "dump", "log", "snapshot", "compare", "subtree")),
             new Group(
                     "Change a data directory (stop the server first)",
-                    List.of("convert", "stored-membership", "resync", "force-quorum", "salvage")));
+                    List.of(
+                            "convert",
+                            "set-members",
+                            "stored-membership",
+                            "resync",
+                            "allow-vote",
+                            "force-quorum",
+                            "salvage")));
 
     @Override
     public String render(Help help) {

@@ -15,12 +15,14 @@ import io.zookit.cli.config.CheckConfigCommand;
 import io.zookit.cli.config.KeysCommand;
 import io.zookit.cli.config.PluginCommand;
 import io.zookit.cli.config.ShadowCommand;
+import io.zookit.cli.data.AllowVoteCommand;
 import io.zookit.cli.data.ConvertCommand;
 import io.zookit.cli.data.DumpCommand;
 import io.zookit.cli.data.ForceQuorumCommand;
 import io.zookit.cli.data.MembersCommand;
 import io.zookit.cli.data.ResyncCommand;
 import io.zookit.cli.data.SalvageCommand;
+import io.zookit.cli.data.SetMembersCommand;
 import io.zookit.cli.data.SummaryCommand;
 import io.zookit.cli.data.VerifyCommand;
 import io.zookit.cli.ensemble.DrainCommand;
@@ -109,7 +111,9 @@ public final class Main implements ToolContext {
             OwnerCommand.class,
             SlowCommand.class,
             MembersCommand.class,
+            SetMembersCommand.class,
             ResyncCommand.class,
+            AllowVoteCommand.class,
             ForceQuorumCommand.class,
             SalvageCommand.class,
             CheckConfigCommand.class,

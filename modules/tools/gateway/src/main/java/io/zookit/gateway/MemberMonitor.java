@@ -119,7 +119,7 @@ final class MemberMonitor {
     }
 
     private static boolean isIdentified(EnsembleStatus.Member member) {
-        return member.id() != null || member.report().text(MemberStatus.Field.STATE) != null;
+        return member.id() != null || member.report().has(MemberStatus.Field.STATE);
     }
 
     static boolean acceptsSessions(EnsembleStatus.Member member) {
@@ -129,7 +129,7 @@ final class MemberMonitor {
     private Report report(EnsembleStatus.Member member, boolean avoided) {
         Endpoint endpoint = Objects.requireNonNull(member.address());
         boolean serving = acceptsSessions(member) && !avoided;
-        boolean plain = serving && member.report().text(MemberStatus.Field.RELAY) == null;
+        boolean plain = serving && !member.report().is(MemberStatus.Field.RELAY);
         String text = (member.draining() ? "draining" : member.state().text())
                 + (member.detail() == null ? "" : " (" + member.detail() + ")");
         if (avoided) {
@@ -141,7 +141,7 @@ final class MemberMonitor {
         }
         // If the name followed the member behind a load balancer, each query would seem to remove a member.
         String name = collector.isShared(endpoint) && !options.discovery() ? endpoint.toString() : member.name();
-        Long diskBytes = member.report().number(MemberStatus.Field.DISK_HEADROOM_BYTES);
+        Long diskBytes = member.report().get(MemberStatus.Field.DISK_HEADROOM_BYTES);
         boolean diskFull = diskBytes != null && diskBytes <= 0;
         return new Report(name, servers.listed(endpoint), network.address(endpoint), serving, plain, diskFull, text);
     }

@@ -3,6 +3,7 @@ package io.zookit.monitoring.fourletter;
 import io.zookit.model.Id;
 import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.spi.metrics.CommandAnswer;
+import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ public final class FixedFacts implements ServerFacts {
     @Override
     public MemberStatus memberStatus(boolean trusted) {
         return MemberStatus.builder()
-                .set(MemberStatus.Field.STATE, "serving")
+                .set(MemberStatus.Field.STATE, MemberState.SERVING)
                 .config(trusted ? "server.1=zk1:2888:3888" : "")
                 .build();
     }

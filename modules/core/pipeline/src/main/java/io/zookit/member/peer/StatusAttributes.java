@@ -83,7 +83,7 @@ public final class StatusAttributes {
 
         for (MemberReport member : reports) {
             if (member.id() == self) {
-                status.set(
+                status.setText(
                         MemberStatus.Field.UNAPPLIED_LINES,
                         member.attributes().get(MembershipRules.UNAPPLIED_ATTRIBUTE));
             }

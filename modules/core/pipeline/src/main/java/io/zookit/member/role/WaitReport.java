@@ -2,7 +2,7 @@ package io.zookit.member.role;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.spi.ServerClock;
-import io.zookit.status.EnsembleConfig;
+import io.zookit.status.WaitMessage;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.util.EnumMap;
@@ -18,12 +18,9 @@ public final class WaitReport {
     private final DataRepair repair;
     private final ServerClock clock;
     private final Map<WaitReason, Long> nextLogMillis = new EnumMap<>(WaitReason.class);
-    private final long serverId;
     private volatile Wait ofConsensus = Wait.ELECTING;
-    private volatile boolean observer;
 
-    public WaitReport(long serverId, DataRepair repair, ServerClock clock) {
-        this.serverId = serverId;
+    public WaitReport(DataRepair repair, ServerClock clock) {
         this.repair = repair;
         this.clock = clock;
     }
@@ -33,30 +30,24 @@ public final class WaitReport {
         return repair.state().awaitsRepair() ? repair.obstacle() : ofConsensus;
     }
 
-    /** Records the membership, in the format of {@code /zookeeper/config}. */
-    public void membershipChanged(String text) {
-        observer = EnsembleConfig.parse(text)
-                .filter(members -> !members.voters().contains(serverId))
-                .isPresent();
-    }
-
     /** Records a report of the consensus, and logs the current reason unless it was logged recently. */
     public void update(Wait reported) {
-        ofConsensus = reported.reason() == WaitReason.ELECTING ? reported : reported.ofObserver(observer);
+        ofConsensus = reported;
         Wait wait = current();
         long now = clock.monotonicMillis();
         if (now < nextLogMillis.getOrDefault(wait.reason(), now)) {
             return;
         }
         nextLogMillis.put(wait.reason(), now + REPEAT_MILLIS);
+        String text = WaitMessage.of(wait) + (wait.logDetail().isEmpty() ? "" : ". " + wait.logDetail());
         switch (wait.reason()) {
-            case ELECTING, SYNCHRONIZING -> LOG.info("{}", wait.logText());
+            case ELECTING, SYNCHRONIZING -> LOG.info("{}", text);
             case CONFLICT_WITH_LEADER,
                     CONFLICT_WITHOUT_LEADER,
                     REPAIR_NOT_AUTOMATIC,
                     REPAIR_BLOCKED,
-                    REPAIR_WOULD_LOSE_DATA -> LOG.error("{}", wait.logText());
-            default -> LOG.warn("{}", wait.logText());
+                    REPAIR_WOULD_LOSE_DATA -> LOG.error("{}", text);
+            default -> LOG.warn("{}", text);
         }
     }
 

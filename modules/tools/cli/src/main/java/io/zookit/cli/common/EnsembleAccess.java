@@ -203,8 +203,7 @@ public final class EnsembleAccess {
         @Override
         public Optional<MemberStatus> relayed(long serverId) {
             return isSecure()
-                    ? readRelayed(serverId)
-                            .filter(report -> report.text(MemberStatus.Field.CERTIFICATE_PROBLEM) != null)
+                    ? readRelayed(serverId).filter(report -> report.is(MemberStatus.Field.CERTIFICATE_PROBLEM))
                     : Optional.empty();
         }
     }

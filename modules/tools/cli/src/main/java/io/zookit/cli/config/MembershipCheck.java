@@ -10,13 +10,13 @@ import io.zookit.config.keys.EnsembleKey;
 import io.zookit.integrity.StoredValues;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.status.WaitMessage;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberRecord;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
-import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -41,11 +41,8 @@ final class MembershipCheck {
             // The file initialize lets the member vote again at its next start.
             if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage).orElseGet(values::durableZxid))
                     && Files.notExists(config.dataDir().resolve("initialize"))) {
-                return Optional.of(Problem.warning(WaitReason.CONFLICT_WITH_LEADER
-                                .with("this server's log has forked, so it does not vote")
-                                .ofObserver(
-                                        !ConfiguredLines.parse(config).voters().contains(serverId))
-                                .text()
+                return Optional.of(Problem.warning(WaitMessage.of(WaitReason.CONFLICT_WITH_LEADER.with(
+                                "this server's log has forked, so it does not vote"))
                         + "."));
             }
             if (!config.reconfigEnabled()) {
@@ -95,7 +92,7 @@ final class MembershipCheck {
         }
         boolean needsFullRestart = source == MembershipRules.Source.PROVISIONAL_LINES && !differences.isEmpty();
         return MembershipRules.missingQuorum(lines.voters(), known)
-                .map(Wait::text)
-                .or(() -> needsFullRestart ? Optional.of(event + MembershipRules.EDIT_REMEDY) : Optional.empty());
+                .map(WaitMessage::of)
+                .or(() -> needsFullRestart ? Optional.of(event + MembershipRules.EDIT_RULE) : Optional.empty());
     }
 }

@@ -95,7 +95,7 @@ public final class MembersCommand extends DataCommand {
             return ExitCodes.NORMAL;
         }
         out.println(
-                "they differ. " + MembershipRules.EDIT_REMEDY
+                "they differ. " + MembershipRules.EDIT_RULE
                         + ". Use --replace only if the server.N entries keep no quorum of the stored voters, or to undo a reconfiguration");
         return ExitCodes.FINDINGS;
     }

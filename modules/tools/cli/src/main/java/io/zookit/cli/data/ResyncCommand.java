@@ -13,17 +13,23 @@ import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.StoredValues;
 import io.zookit.server.repair.CreatedFiles;
+import io.zookit.server.repair.DataDirectory;
+import io.zookit.server.repair.DataReplacement;
 import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.storage.LostLog;
 import io.zookit.wire.MemberRecord;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sets the data of a stopped member aside, but only if the running members have a copy on which a quorum agrees. */
@@ -31,16 +37,30 @@ import picocli.CommandLine.Parameters;
         name = "resync",
         description = {
             "Move a stopped member's data to data.until-TIME, so that it copies the leader's data when it starts.",
-            "Refuses unless a quorum of the other voters is serving and has the same data. Nothing is deleted."
+            "Without --force, refuses unless a quorum of the other voters is serving and has the same data. Nothing is deleted."
         },
         mixinStandardHelpOptions = true)
 public final class ResyncCommand extends EnsembleCommand {
     @Parameters(index = "0", paramLabel = "CONFIG", description = "The zoo.cfg of the stopped member.")
     private String file = "";
 
+    @Option(
+            names = "--force",
+            description =
+                    "Do not check the other members, and keep neither the epoch nor the membership. Writes that only this server has are lost.")
+    private boolean force;
+
+    @Option(
+            names = "--dry-run",
+            description = "Only check the disk space and the permissions. The member may be running.")
+    private boolean dryRun;
+
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         DataLocation data = DataLocation.parse(file, context());
+        if (force || dryRun) {
+            return moveUnchecked(data);
+        }
         data.requireDirectories();
         data.requireStopped();
         if (!data.directory().hasFolder()) {
@@ -76,6 +96,41 @@ public final class ResyncCommand extends EnsembleCommand {
         return ExitCodes.NORMAL;
     }
 
+    /** Replaces the data with an empty storage, which votes like that of a new member. */
+    private int moveUnchecked(DataLocation data) throws IOException {
+        if (!dryRun && data.resume(commandLine().getCommandName(), out()).isPresent()) {
+            return ExitCodes.NORMAL;
+        }
+        data.requireDirectories();
+        DataDirectory directory = data.directory();
+        if (!directory.hasFolder()) {
+            out().println("There is no data to move.");
+            return ExitCodes.NORMAL;
+        }
+        requireMovable(new DirectoryStorageLocation(directory, ServerClock.system(), directory::load));
+        if (dryRun) {
+            out().println("The data can be moved to data.until-TIME.");
+            return ExitCodes.NORMAL;
+        }
+        data.requireStopped();
+        DataReplacement replacement = directory.replacement();
+        OpenData locked = directory.open(OpenData.Access.DAMAGED);
+        try (locked) {
+            // The file would let the empty member vote.
+            Files.deleteIfExists(data.config().dataDir().resolve("initialize"));
+            replacement.prepare(commandLine().getCommandName(), System.currentTimeMillis(), false, empty -> {});
+        }
+        replacement.complete().forEach(folder -> out().println("The old data is kept in " + folder + "."));
+        return ExitCodes.NORMAL;
+    }
+
+    private static void requireMovable(DirectoryStorageLocation location) {
+        location.obstacle().ifPresent(obstacle -> {
+            throw refusal("Cannot move the data to data.until-TIME: " + obstacle
+                    + ". Nothing was changed; see \"Corruption\" in the runbook.");
+        });
+    }
+
     /** Checks the ensemble. If an election may rely on this member, waits for it to end and checks again. */
     private ResyncTarget findTarget(EnsembleAccess ensemble, Config config, MemberRecord values)
             throws InterruptedException {
@@ -94,10 +149,7 @@ public final class ResyncCommand extends EnsembleCommand {
 
     private void moveData(
             DataRepair repair, DirectoryStorageLocation location, MemberRecord values, ResyncTarget target) {
-        location.obstacle().ifPresent(obstacle -> {
-            throw refusal("Cannot move the data to data.until-TIME: " + obstacle
-                    + ". Nothing was changed; see \"Corruption\" in the runbook.");
-        });
+        requireMovable(location);
         repair.resync(Math.min(values.highestEpoch(), target.epoch()), target.storedMembership(values.membership()))
                 .forEach(folder -> out().println("The old data is kept in " + folder + "."));
     }

@@ -10,7 +10,9 @@ import io.zookit.model.Zxid;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus;
+import io.zookit.status.MemberStatus.Digest;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.WriteCheck;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
@@ -57,8 +59,8 @@ record ResyncTarget(
         Set<Long> agreeing = new HashSet<>(status.serving());
         status.members().stream()
                 .filter(member -> member.diverged()
-                        || !"ok".equals(member.report().text(Field.DIGEST))
-                        || !"completed".equals(member.report().text(Field.WRITE)))
+                        || !member.report().is(Field.DIGEST, Digest.OK)
+                        || !member.report().is(Field.WRITE, WriteCheck.Result.COMPLETED))
                 .forEach(member -> agreeing.remove(member.id()));
         EnsembleConfig running = status.config();
         if (running == null || running.faultTolerance(agreeing).isEmpty()) {
@@ -70,10 +72,10 @@ record ResyncTarget(
         }
         Set<Long> confirmed = new HashSet<>(agreeing);
         status.members().stream()
-                .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
+                .filter(member -> member.report().is(Field.UNCONFIRMED))
                 .forEach(member -> confirmed.remove(member.id()));
         MemberStatus leader = status.leader().orElseThrow().report();
-        boolean isVerified = leader.text(Field.UNVERIFIED_LINES) == null;
+        boolean isVerified = !leader.is(Field.UNVERIFIED_LINES);
         long version = config.reconfigEnabled() && isVerified ? running.version() : 0;
         return new ResyncTarget(
                 config,
@@ -86,8 +88,8 @@ record ResyncTarget(
 
     /** Returns the leader's epoch. Apache ZooKeeper reports only a zxid, which on a leader is always of its own epoch. */
     private static long epochOf(MemberStatus leader) {
-        Long epoch = leader.number(Field.EPOCH);
-        Long zxid = leader.number(Field.ZXID);
+        Long epoch = leader.get(Field.EPOCH);
+        Long zxid = leader.get(Field.ZXID);
         if (epoch != null) {
             return epoch;
         }
@@ -101,7 +103,7 @@ record ResyncTarget(
     private static String missingDigests(EnsembleStatus status) {
         Set<Long> ids = new TreeSet<>(status.serving());
         status.members().stream()
-                .filter(member -> member.id() != null && member.report().text(Field.DIGEST) != null)
+                .filter(member -> member.id() != null && member.report().has(Field.DIGEST))
                 .forEach(member -> ids.remove(member.id()));
         return ids.isEmpty()
                 ? ""

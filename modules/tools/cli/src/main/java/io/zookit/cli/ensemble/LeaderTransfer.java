@@ -22,9 +22,9 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
                 .filter(member -> member.voter() && member.inQuorum() && !member.leads() && !member.draining())
                 .filter(member -> !member.diverged() && !hasNoWeight(status, member))
                 // Prefer a member that is known to support transfers.
-                .min(Comparator.comparing((Member member) -> member.report().text(Field.DRAINING) == null)
+                .min(Comparator.comparing((Member member) -> !member.report().has(Field.DRAINING))
                         .thenComparing(member -> !status.isReliable(member))
-                        .thenComparing(member -> member.report().text(Field.DIGEST) == null)
+                        .thenComparing(member -> !member.report().has(Field.DIGEST))
                         .thenComparing(member -> Objects.requireNonNullElse(member.lag(), Long.MAX_VALUE)))
                 .map(Member::id);
     }
@@ -86,7 +86,7 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
         return status.leader()
                 .filter(now -> !Objects.equals(now.id(), old.id())
                         || !Objects.equals(
-                                now.report().number(Field.EPOCH), old.report().number(Field.EPOCH)))
+                                now.report().get(Field.EPOCH), old.report().get(Field.EPOCH)))
                 .isPresent();
     }
 

@@ -6,6 +6,7 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,12 @@ import picocli.CommandLine.Parameters;
             "Requires reconfigEnabled=true, and write permission on /zookeeper/config."
         },
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {MemberCommand.Add.class, MemberCommand.Remove.class, MemberCommand.Promote.class},
+        subcommands = {
+            MemberCommand.Add.class,
+            MemberCommand.Remove.class,
+            MemberCommand.Promote.class,
+            MemberCommand.Check.class
+        },
         mixinStandardHelpOptions = true)
 public final class MemberCommand {
     /** The options of every change. */
@@ -134,6 +140,18 @@ public final class MemberCommand {
         public Integer call() throws InterruptedException {
             long id = serverId(memberText);
             editor().promote(id, grouping(id));
+            return ExitCodes.NORMAL;
+        }
+    }
+
+    @Command(
+            name = "check",
+            description = "Check that the ensemble accepts membership changes with your credentials. Changes nothing.",
+            mixinStandardHelpOptions = true)
+    static final class Check extends EnsembleCommand {
+        @Override
+        public Integer call() throws InterruptedException {
+            new MembershipEditor(access(), Duration.ZERO, false, out()).checkPermission();
             return ExitCodes.NORMAL;
         }
     }

@@ -10,6 +10,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.ReloadReport;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,11 +44,11 @@ final class MemberSession implements AutoCloseable {
 
     /** Returns the address of a member, and refuses to continue unless it accepts administrative requests there. */
     static Endpoint controlAddress(Member member) {
-        if (member.report().text(Field.STATE) == null || member.address() == null) {
+        if (!member.report().has(Field.STATE) || member.address() == null) {
             throw refusal("Cannot connect to " + member.name() + ": " + member.detail() + ".");
         }
-        boolean standalone = "standalone".equals(member.report().text(Field.ROLE));
-        if (!standalone && member.report().text(Field.DRAINING) == null) {
+        boolean standalone = member.report().is(Field.ROLE, Role.STANDALONE);
+        if (!standalone && !member.report().has(Field.DRAINING)) {
             throw refusal("This command is not supported by " + member.name() + ", which runs version "
                     + member.report().text(Field.VERSION) + ".");
         }

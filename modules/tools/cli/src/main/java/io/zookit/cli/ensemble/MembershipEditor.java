@@ -7,11 +7,14 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.model.ErrorCode;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.io.PrintWriter;
@@ -180,8 +183,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     }
 
     private static boolean usesQuorumTls(EnsembleStatus status) {
-        return status.members().stream()
-                .anyMatch(member -> member.report().text(Field.QUORUM_CERTIFICATE_SECONDS) != null);
+        return status.members().stream().anyMatch(member -> member.report().has(Field.QUORUM_CERTIFICATE_SECONDS));
     }
 
     private EnsembleStatus promoteInTwoSteps(EnsembleStatus before, long id, EnsembleConfig result)
@@ -201,7 +203,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
 
     private static boolean follows(EnsembleStatus status, long id) {
         return status.member(id)
-                .filter(member -> "follower".equals(member.report().text(Field.ROLE)))
+                .filter(member -> member.report().is(Field.ROLE, Role.FOLLOWER))
                 .isPresent();
     }
 
@@ -286,6 +288,20 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return after;
     }
 
+    /** Sends a reconfiguration of a version that cannot exist. The leader checks the version only after the permission. */
+    void checkPermission() throws InterruptedException {
+        EnsembleStatus status = ensemble.status();
+        String lines = String.join(",", config(status).lines());
+        try (Client client = ensemble.connect(entryPoints(status))) {
+            Client.await(client.reconfigure(null, null, lines, Long.MAX_VALUE));
+        } catch (ClientException failure) {
+            if (failure.code() != ErrorCode.BAD_VERSION) {
+                throw refusal(EnsembleAccess.explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+            }
+        }
+        out.println("You may change the membership.");
+    }
+
     /** Sends the reconfiguration, and returns false if the connection was lost before the response. */
     private boolean sendReconfig(EnsembleStatus before, EnsembleConfig next) throws InterruptedException {
         try (Client client = ensemble.connect(entryPoints(before))) {
@@ -299,7 +315,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         EnsembleConfig config = status.config();
         return config != null
                 && status.leader()
-                        .map(leader -> leader.report().number(Field.ZXID))
+                        .map(leader -> leader.report().get(Field.ZXID))
                         .filter(zxid -> zxid < config.version())
                         .isPresent();
     }
@@ -329,7 +345,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     private List<Endpoint> entryPoints(EnsembleStatus status) {
         List<Endpoint> serving = status.members().stream()
                 .filter(member ->
-                        member.state() == MemberState.SERVING && member.report().text(Field.STATE) != null)
+                        member.state() == MemberState.SERVING && member.report().has(Field.STATE))
                 .map(Member::address)
                 .filter(Objects::nonNull)
                 .toList();

@@ -5,6 +5,7 @@ import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.json.JsonWriter;
+import io.zookit.planner.StatusPlans;
 import io.zookit.status.EnsembleStatus;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "A voter does not count toward the fault tolerance if it has diverged, is too slow to respond or"
-                    + " to write, or has an expired quorum certificate, a corrupt file, a stalled log, a full disk or"
+                    + " to write, or has an expired quorum certificate, a corrupt file, a stalled log, a full or failing disk or"
                     + " too small a heap. The test write waits for twice --timeout, and --watch repeats a successful one"
                     + " once a minute.",
             "If a member's client address is unknown, the command tries the port of the first server on that"
@@ -94,7 +95,7 @@ public final class StatusCommand extends EnsembleCommand {
         while (true) {
             EnsembleStatus status = noWrite ? ensemble.status() : ensemble.statusAfterWrites();
             if (json) {
-                out.println(JsonWriter.text(status.fields(), JsonWriter.Style.ASCII));
+                out.println(JsonWriter.text(status.fields(new StatusPlans().plans(status)), JsonWriter.Style.ASCII));
             } else {
                 out.print(redraws ? CLEAR_SCREEN : "");
                 StatusText.lines(status, watch, plugins).forEach(out::println);

@@ -2,13 +2,14 @@ package io.zookit.cli.monitor;
 
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
+import io.zookit.planner.Plan;
+import io.zookit.planner.Planner;
 import io.zookit.status.Election;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
-import io.zookit.status.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,21 +71,20 @@ final class StatusText {
                 .filter(member -> member.state() == MemberState.SERVING && member.detail() != null)
                 .forEach(member -> lines.add("  Note on " + member.name() + ": " + member.detail() + "."));
         differingStorages(status.members()).ifPresent(lines::add);
-        for (int i = 0; i < status.plans().size(); i++) {
+        List<Plan> plans = Planner.plans(status);
+        for (int i = 0; i < plans.size(); i++) {
             lines.add("");
-            lines.addAll(
-                    lines(i == 0 ? "Plan" : "Alternative " + i, status.plans().get(i)));
+            lines.addAll(lines(i == 0 ? "Plan" : "Alternative " + i, plans.get(i)));
         }
         return lines;
     }
 
-    private static List<String> lines(String heading, Plan plan) {
+    static List<String> lines(String heading, Plan plan) {
         List<String> lines = new ArrayList<>(List.of(heading + ": " + plan.summary()));
+        plan.preconditions().forEach(condition -> lines.add("  Requires: " + condition));
         int number = 0;
         for (Plan.Step step : plan.steps()) {
-            String label = "  " + ++number + ". ";
-            lines.add(label + step.text());
-            step.lines().forEach(line -> lines.add(" ".repeat(label.length() + 2) + line));
+            lines.add("  " + ++number + ". " + step.text());
         }
         lines.add("  " + plan.loss());
         return lines;
@@ -111,7 +111,7 @@ final class StatusText {
 
     private static List<String> row(Member member, List<Member> all) {
         MemberStatus report = member.report();
-        Long zxid = report.number(Field.ZXID);
+        Long zxid = report.get(Field.ZXID);
         return List.of(
                 cell(member.id()),
                 cell(member.address()),
@@ -121,12 +121,12 @@ final class StatusText {
                 cell(report.text(Field.ROLE)),
                 cell(zxid == null ? null : Zxid.text(zxid)),
                 cell(member.lag()),
-                cell(report.number(Field.CLIENTS)),
-                bytes(report.number(Field.HEAP_HEADROOM_BYTES)),
-                bytes(report.number(Field.DISK_HEADROOM_BYTES)),
+                cell(report.get(Field.CLIENTS)),
+                bytes(report.get(Field.HEAP_HEADROOM_BYTES)),
+                bytes(report.get(Field.DISK_HEADROOM_BYTES)),
                 cell(report.text(Field.DIGEST)),
                 version(report, all),
-                TextTable.age(report.number(Field.HISTORY_SECONDS)));
+                TextTable.age(report.get(Field.HISTORY_SECONDS)));
     }
 
     /** Appends the commit if another member has the same version, but is a different build. */

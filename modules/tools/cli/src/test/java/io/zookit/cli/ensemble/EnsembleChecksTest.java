@@ -91,7 +91,7 @@ class EnsembleChecksTest {
                 .collect(Collectors.joining("\n"));
         EnsembleConfig config = EnsembleConfig.parse(lines).orElseThrow();
         return new EnsembleStatus(
-                0, Health.DEGRADED, false, "", null, config, 0, List.of(), List.of(voters), List.of(), List.of());
+                0, Health.DEGRADED, "", null, config, 0, List.of(), List.of(voters), List.of(), List.of());
     }
 
     private static Member voter(long id, long certificateSeconds) {

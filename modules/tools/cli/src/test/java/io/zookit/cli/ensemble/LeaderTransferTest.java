@@ -31,8 +31,8 @@ class LeaderTransferTest {
     private static Optional<Long> successor(String weights) {
         EnsembleConfig config = EnsembleConfig.parse(SERVERS + weights).orElseThrow();
         List<Member> members = List.of(voter(1, false, 0), voter(2, false, 7), voter(3, true, 0));
-        return LeaderTransfer.successor(new EnsembleStatus(
-                0, Health.HEALTHY, false, "", null, config, 0, List.of(), members, List.of(), List.of()));
+        return LeaderTransfer.successor(
+                new EnsembleStatus(0, Health.HEALTHY, "", null, config, 0, List.of(), members, List.of(), List.of()));
     }
 
     private static Member voter(long id, boolean leads, long lag) {

@@ -2,41 +2,30 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.planner.Plan;
+import io.zookit.planner.Remedy;
+import io.zookit.planner.RemedyAction;
 import io.zookit.status.Election;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Health;
-import io.zookit.status.Plan;
-import io.zookit.wire.Remedy;
-import io.zookit.wire.RemedyAction;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
     @Test
-    void thePlanHasNumberedStepsAndPrecedesItsAlternatives() {
-        Plan.Step lines = new Plan.Step(RemedyAction.STOP_DUPLICATE, List.of(3L), List.of(), List.of("zk9:2181"));
-        Plan.Step start = new Plan.Step(RemedyAction.START, List.of(2L, 3L), RemedyAction.START.command(), List.of());
-        List<Plan> plans = List.of(
-                new Plan(Remedy.START_VOTERS, "First.", List.of(lines, start), List.of()),
-                new Plan(Remedy.FORCE_NEWEST, "Second.", List.of(start), List.of(1L)));
-        EnsembleStatus status = new EnsembleStatus(
-                0, Health.UNAVAILABLE, false, "No leader.", null, null, null, List.of(), List.of(), List.of(), plans);
-        assertEquals(
-                """
-                UNAVAILABLE: No leader.
-
+    void aPlanHasItsPreconditionsBeforeItsNumberedSteps() {
+        List<Plan.Step> steps = List.of(
+                new Plan.Step(RemedyAction.OPEN_PORTS, List.of(3L), List.of(), List.of()),
+                new Plan.Step(RemedyAction.WAIT, List.of(2L, 3L), RemedyAction.WAIT.command(), List.of()));
+        Plan plan = new Plan(Remedy.FORCE_NEWEST, "First.", List.of("Space."), steps, List.of(1L), List.of("Doubt."));
+        assertEquals("""
                 Plan: First.
-                  1. Stop the copy of server 3 at this address, and do not start it with that id again:
-                       zk9:2181
-                  2. Start servers 2 and 3: zkServer.sh start "$CONFIG"
-                  No write is lost.
-
-                Alternative 1: Second.
-                  1. Start servers 2 and 3: zkServer.sh start "$CONFIG"
-                  Writes that are not on server 1 are lost.
-                """.lines().toList(),
-                StatusText.lines(status, false, false).stream().skip(2).toList());
+                  Requires: Space.
+                  1. Open the election and quorum ports to and from server 3.
+                  2. Wait for servers 2 and 3 to serve: until zkServer.sh --config "$(dirname "$CONFIG")" status "$CONFIG"; do sleep 1; done
+                  Writes that are not on server 1 are lost. Doubt.
+                """.lines().toList(), StatusText.lines("Plan", plan));
     }
 
     @Test
@@ -44,8 +33,8 @@ class StatusTextTest {
         List<Election> elections = List.of(
                 new Election(1, 60_000, "lost the quorum", new Election.Result(49_120, 3, 2L)),
                 new Election(1, 0, "lost the leader", new Election.Result(75, 2, 1L)));
-        EnsembleStatus status = new EnsembleStatus(
-                0, Health.HEALTHY, false, "", null, null, null, List.of(), List.of(), elections, List.of());
+        EnsembleStatus status =
+                new EnsembleStatus(0, Health.HEALTHY, "", null, null, null, List.of(), List.of(), elections, List.of());
         assertEquals(
                 List.of(
                         "  1970-01-01T00:01:00Z  epoch 3, server 2 elected after server 1 had no leader for 49 s: lost the quorum",

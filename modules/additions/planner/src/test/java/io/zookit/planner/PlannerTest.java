@@ -1,4 +1,4 @@
-package io.zookit.status;
+package io.zookit.planner;
 
 import static io.zookit.wire.WaitReason.CANNOT_JOIN;
 import static io.zookit.wire.WaitReason.CONFLICT_WITHOUT_LEADER;
@@ -17,10 +17,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.MemberState;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MemberStatus.Digest;
 import io.zookit.status.MemberStatus.Field;
-import io.zookit.wire.Endpoint;
-import io.zookit.wire.Remedy;
-import io.zookit.wire.RemedyAction;
+import io.zookit.status.MemberStatus.Integrity;
+import io.zookit.status.MemberStatus.Role;
+import io.zookit.status.ProbeException.Kind;
+import io.zookit.wire.Fork;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
@@ -34,14 +39,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the recovery plans. An expected plan lists its steps, each as an action and the ids of its servers, one digit for each.
- * For example, {@code "stop 23, start 2; keeps 2"} stops servers 2 and 3, starts server 2, and keeps the writes of server 2.
+ * The check of the disks is omitted. For example, {@code "stop 23, start 2; keeps 2"} stops servers 2 and 3, starts server 2, and keeps the writes of server 2.
  */
 class PlannerTest {
     private static final String THREE = lines("1", "2", "3");
     private static final String WITH_OBSERVER = lines("1", "2", "3", "4:observer");
 
     private final List<MemberStatus.Builder> reports = new ArrayList<>();
-    private final List<Observation> others = new ArrayList<>();
+    private final FakeNetwork network = new FakeNetwork();
     private String lines = THREE;
     private boolean reconfigEnabled;
     private boolean withheld;
@@ -56,9 +61,11 @@ class PlannerTest {
     private MemberStatus.Builder member(long id) {
         MemberStatus.Builder report = MemberStatus.builder()
                 .set(Field.ID, id)
+                .set(Field.INSTANCE, "instance " + reports.size())
+                .set(Field.ALARMS, "")
                 .set(Field.ZXID, 0x100000010L)
                 .set(Field.ZNODES, 15)
-                .set(Field.INTEGRITY, "ok")
+                .set(Field.INTEGRITY, Integrity.OK)
                 .set(Field.RECONFIG_ENABLED, reconfigEnabled)
                 .set(Field.AUTOCREATE, autocreate)
                 .config(withheld ? "" : lines);
@@ -68,8 +75,8 @@ class PlannerTest {
 
     private MemberStatus.Builder waiting(long id, WaitReason reason) {
         return member(id)
-                .set(Field.STATE, "leaderless")
-                .set(Field.WAIT_REASON, reason.code())
+                .set(Field.STATE, MemberState.LEADERLESS)
+                .set(Field.WAIT_REASON, reason)
                 .set(Field.WAIT_DIAGNOSIS, reason.with("").diagnosis())
                 .memberIds(Field.MEMBER_IDS, lines);
     }
@@ -78,43 +85,43 @@ class PlannerTest {
     private void serving(long epoch, long znodes, long... ids) {
         for (long id : ids) {
             member(id)
-                    .set(Field.STATE, "serving")
-                    .set(Field.ROLE, id == ids[0] ? "leader" : id == 4 ? "observer" : "follower")
+                    .set(Field.STATE, MemberState.SERVING)
+                    .set(Field.ROLE, id == ids[0] ? Role.LEADER : id == 4 ? Role.OBSERVER : Role.FOLLOWER)
                     .set(Field.LEADER, ids[0])
                     .set(Field.EPOCH, epoch)
                     .set(Field.ZNODES, 5 + znodes)
-                    .set(Field.DIGEST, "ok");
+                    .set(Field.DIGEST, Digest.OK);
         }
     }
 
     private void absent(MemberState state, long... ids) {
+        Kind failure = state == MemberState.DOWN
+                ? Kind.REFUSED
+                : state == MemberState.UNKNOWN ? Kind.REJECTED : Kind.NO_CONNECTION;
         for (long id : ids) {
-            others.add(Observation.failed(address(id), state, "failed").withId(withheld ? null : id));
+            network.failures.put("zk" + id, failure);
         }
     }
 
-    private static Endpoint address(long id) {
-        return new Endpoint("zk" + id, 2181);
-    }
-
     private EnsembleStatus status() {
-        List<Observation> all = new ArrayList<>(others);
+        network.reports.keySet().removeIf(host -> host.startsWith("zk"));
         reports.stream()
                 .map(MemberStatus.Builder::build)
-                .forEach(report -> all.add(Observation.of(address(report.number(Field.ID)), report, null)));
-        EnsembleConfig config = Stream.concat(Assessment.leader(all).stream(), all.stream())
-                .flatMap(seen -> seen.report().config().stream())
-                .findFirst()
-                .orElse(null);
-        return new Assessment(config, all, null).status(0);
+                .forEach(report -> network.reports.put("zk" + report.get(Field.ID), report));
+        return network.collect(Plan.concat(network.reports.keySet(), network.failures.keySet()));
+    }
+
+    private List<Plan> plans() {
+        return Planner.plans(status());
     }
 
     /** Asserts the steps of each plan, and after "keeps" the servers whose writes remain. */
     private void assertPlans(String... expected) {
         assertEquals(
                 List.of(expected),
-                status().plans().stream()
+                plans().stream()
                         .map(plan -> plan.steps().stream()
+                                        .filter(step -> step.action() != RemedyAction.CHECK_DISK)
                                         .map(step -> step.action().code() + " " + ids(step.servers()))
                                         .collect(Collectors.joining(", "))
                                 + (plan.kept().isEmpty() ? "" : "; keeps " + ids(plan.kept())))
@@ -126,14 +133,14 @@ class PlannerTest {
     }
 
     private Plan.Step step(int plan, RemedyAction action) {
-        return status().plans().get(plan).steps().stream()
+        return plans().get(plan).steps().stream()
                 .filter(step -> step.action() == action)
                 .findFirst()
                 .orElseThrow();
     }
 
     private List<String> linesOf(int plan, long id) {
-        return status().plans().get(plan).steps().stream()
+        return plans().get(plan).steps().stream()
                 .filter(step -> step.action() == RemedyAction.SET_LINES
                         && step.servers().contains(id))
                 .findFirst()
@@ -152,7 +159,7 @@ class PlannerTest {
         absent(state, 3, 9);
         List<String> problems = status().problems();
         assertTrue(problems.get(0).contains(step), problems::toString);
-        assertEquals("Server 9 is " + state.text() + " (failed).", problems.get(1), "it is not a member");
+        assertEquals("zk9:2181 is " + state.text() + " (failed).", problems.get(1), "it is not a member");
     }
 
     @Test
@@ -167,31 +174,58 @@ class PlannerTest {
     void eachReasonHasAPlanWithAndWithoutALeader(WaitReason reason) {
         waiting(1, reason);
         absent(MemberState.DOWN, 2, 3);
-        assertFalse(status().plans().isEmpty());
-        others.clear();
+        assertFalse(plans().isEmpty());
+        network.failures.clear();
         serving(1, 10, 2, 3);
-        assertFalse(status().plans().isEmpty());
-        assertTrue(status().plans().stream().noneMatch(plan -> plan.remedy() == Remedy.FORCE_NEWEST));
+        assertFalse(plans().isEmpty());
+        assertTrue(plans().stream().noneMatch(plan -> plan.remedy() == Remedy.FORCE_NEWEST));
     }
 
     @Test
-    void aLostQuorumIsForcedLastAndOnTheHighestZxid() {
+    void aLostQuorumIsForcedLastAndOnTheLongestLog() {
         lines = lines("1", "2", "3", "4", "5");
-        waiting(1, NO_QUORUM);
-        waiting(2, NO_QUORUM).set(Field.ZXID, 0x100000011L);
+        MemberStatus.Builder first = waiting(1, NO_QUORUM).set(Field.LOGGED_ZXID, 0x100000010L);
+        waiting(2, NO_QUORUM).set(Field.LOGGED_ZXID, 0x100000011L);
         absent(MemberState.UNREACHABLE, 3, 4, 5);
         assertPlans(
                 "start 345",
                 "stop 12345, open_ports 12345, align_settings 12345, start 12345",
                 "keep_stopped 345, stop 12, force_quorum 2, start 2, move_data 1, stop 2, set_lines 12, create_initialize 1,"
                         + " start 2, start 1; keeps 2");
-        assertEquals("No write is lost.", status().plans().get(0).loss());
+        assertEquals("No write is lost.", plans().get(0).loss());
         assertEquals(
                 "If no majority with intact data can start, continue with server 2 (zxid 0x100000011, 10 znodes).",
-                status().plans().get(2).summary());
+                plans().get(2).summary());
+        assertEquals("Writes that are not on server 2 are lost.", plans().get(2).loss());
+        first.set(Field.FORK, Fork.STANDALONE);
+        assertTrue(plans().get(0).loss().startsWith("No data is discarded. It is not known whether"));
         assertEquals(
-                "Writes that are not on server 2 are lost.",
-                status().plans().get(2).loss());
+                List.of(List.of(2L), List.of(1L)),
+                plans().stream().skip(2).map(Plan::kept).toList());
+    }
+
+    @Test
+    void aPlanSaysThatItCannotCompareTheLogsOfAnEarlierRelease() {
+        lines = lines("1", "2", "3", "4", "5");
+        Stream.of(1, 2).forEach(id -> waiting(id, NO_QUORUM));
+        assertTrue(plans().get(2).loss().contains("It is not known whether server 2 logged later writes."));
+    }
+
+    @Test
+    void aPlanChecksTheDisksAndTheCredentialsBeforeItEmptiesAMember() {
+        reconfigEnabled = true;
+        waiting(2, CONFLICT_WITH_LEADER).set(Field.ALARMS, "disk_low");
+        lines = lines("1");
+        serving(1_000, 10, 1);
+        Plan plan = plans().get(0);
+        assertEquals(
+                "check_credentials check_disk stop resync set_lines start add_member",
+                plan.steps().stream().map(step -> step.action().code()).collect(Collectors.joining(" ")));
+        assertTrue(plan.preconditions().get(0).endsWith("Free disk space on server 2."), plan::toString);
+        assertTrue(plan.preconditions().get(1).contains("superuser"), plan::toString);
+        assertEquals(
+                "zkServer.sh --config \"$(dirname \"$CONFIG\")\" start \"$CONFIG\"",
+                step(0, RemedyAction.START).shell());
     }
 
     @Test
@@ -251,23 +285,28 @@ class PlannerTest {
         serving(1, 1, 3, 1, 2);
         waiting(4, CONFLICT_WITH_LEADER);
         assertPlans(
-                "stop 1234, force_quorum 4, start 4, move_data 123, set_lines 123, start 1, add_member 1, start 2, add_member 2,"
+                "stop 1234, force_quorum 4, start 4, wait 4, check_credentials 4, move_data 123, set_lines 123, start 1, add_member 1, start 2, add_member 2,"
                         + " start 3, add_member 3, change_member 4; keeps 4",
                 "stop 4, resync 4, start 4; keeps 3");
         assertEquals(
-                "Add server 1 to the ensemble: zkTool.sh member add --server zk4:2181 'server.1=zk1:2888:3888:participant'",
+                "Add server 1 to the ensemble: zkTool.sh member add --server zk4:2181 server.1=zk1:2888:3888:participant",
                 step(0, RemedyAction.ADD_MEMBER).text());
         assertEquals(
-                "Move the data to data.until-TIME on server 4: zkTool.sh resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
+                "Move the data to data.until-TIME on server 4: zkTool.sh --config \"$(dirname \"$CONFIG\")\" resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
                 step(1, RemedyAction.RESYNC).text());
     }
 
     @Test
-    void theLeadersDataComesFirstUnlessItIsMuchSmaller() {
-        serving(1, 5, 2, 3);
-        MemberStatus.Builder late = waiting(1, CONFLICT_WITH_LEADER);
+    void theLeadersDataComesFirstUnlessTheOtherHistoryHasMoreWrites() {
+        serving(2, 5, 2, 3);
+        reports.get(0).set(Field.ZXID, 0x200000004L);
+        MemberStatus.Builder late = waiting(1, CONFLICT_WITH_LEADER).set(Field.ZNODES, 14);
         String keepLeader = "stop 1, resync 1, start 1; keeps 2";
         String keepMember = "stop 23, move_data 23, start 23; keeps 1";
+        assertPlans(keepLeader, keepMember);
+        late.set(Field.ZNODES, 15);
+        assertPlans(keepMember, keepLeader);
+        reports.get(0).set(Field.ZXID, 0x200001000L);
         assertPlans(keepLeader, keepMember);
         late.set(Field.ZNODES, 16);
         assertPlans(keepMember, keepLeader);
@@ -276,7 +315,7 @@ class PlannerTest {
     @Test
     void resyncIsNotOfferedWithoutDigests() {
         serving(1, 10, 2, 3);
-        reports.get(1).set(Field.DIGEST, "mismatch");
+        reports.get(1).set(Field.DIGEST, Digest.MISMATCH);
         waiting(1, CONFLICT_WITH_LEADER);
         assertEquals(List.of(1L), step(0, RemedyAction.MOVE_DATA).servers());
     }
@@ -288,7 +327,7 @@ class PlannerTest {
         absent(MemberState.DOWN, 3);
         assertEquals(
                 List.of("start_voters []", "force_member [2]", "force_member [1]"),
-                status().plans().stream()
+                plans().stream()
                         .map(plan -> plan.remedy().code() + " " + plan.kept())
                         .toList());
     }
@@ -316,7 +355,7 @@ class PlannerTest {
         waiting(2, NO_QUORUM);
         lines = lines("1");
         serving(1_000, 10, 1);
-        assertEquals(Remedy.KEEP_LEADER, status().plans().get(0).remedy());
+        assertEquals(Remedy.KEEP_LEADER, plans().get(0).remedy());
         assertEquals(List.of(1L, 2L), step(0, RemedyAction.SET_LINES).servers());
     }
 
@@ -325,7 +364,7 @@ class PlannerTest {
         waiting(3, NO_QUORUM).set(Field.ZNODES, 1_000);
         lines = lines("1", "2");
         serving(2, 10, 1, 2);
-        assertEquals(List.of(1L), status().plans().get(0).kept());
+        assertEquals(List.of(1L), plans().get(0).kept());
     }
 
     @Test
@@ -334,9 +373,9 @@ class PlannerTest {
         lines = lines("1", "2");
         serving(2, 10, 1, 2);
         assertEquals(List.of(3L), step(0, RemedyAction.KEEP_STOPPED).servers());
-        removed.set(Field.WAIT_REASON, REPAIR_NOT_AUTOMATIC.code()).set(Field.ZXID, 0);
+        removed.set(Field.WAIT_REASON, REPAIR_NOT_AUTOMATIC).set(Field.ZXID, 0);
         assertPlans("stop 3, keep_stopped 3; keeps 1");
-        assertTrue(status().plans().get(0).summary().contains("The membership lacks server 3."));
+        assertTrue(plans().get(0).summary().contains("The membership lacks server 3."));
     }
 
     @Test
@@ -362,13 +401,13 @@ class PlannerTest {
 
     @Test
     void noWritesAreGivenUpWhileAnApacheMemberReportsNoZxid() {
-        reports.add(MemberStatus.builder().set(Field.ID, 2).set(Field.STATE, "leaderless"));
+        reports.add(MemberStatus.builder().set(Field.ID, 2).set(Field.STATE, MemberState.LEADERLESS));
         MemberStatus.Builder member = waiting(1, MISSING_DATA).set(Field.ZXID, 0);
         absent(MemberState.DOWN, 3);
         assertPlans("start 3");
-        assertTrue(status().plans().get(0).summary().contains("the zxid of server 2 is not known"));
-        member.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER.code())
-                .set(Field.INTEGRITY, "damaged")
+        assertTrue(plans().get(0).summary().contains("the zxid of server 2 is not known"));
+        member.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER)
+                .set(Field.INTEGRITY, Integrity.DAMAGED)
                 .set(Field.READABLE_ZXID, 0x100000001L);
         assertPlans("start 3");
     }
@@ -378,7 +417,7 @@ class PlannerTest {
         serving(1, 10, 2, 3);
         waiting(1, REPAIR_NOT_AUTOMATIC);
         assertPlans("stop 1, resync 1, start 1");
-        reports.get(1).set(Field.DIGEST, "mismatch");
+        reports.get(1).set(Field.DIGEST, Digest.MISMATCH);
         assertPlans("stop 1, move_data 1, start 1; keeps 2");
     }
 
@@ -434,7 +473,7 @@ class PlannerTest {
         MemberStatus.Builder shadow = waiting(4, REPAIR_NOT_AUTOMATIC).set(Field.SHADOW, true);
         assertPlans("stop 4, resync 4, start 4");
         assertTrue(step(0, RemedyAction.RESYNC).text().endsWith("--server zk1:2181"));
-        shadow.set(Field.WAIT_REASON, REPAIR_WOULD_LOSE_DATA.code());
+        shadow.set(Field.WAIT_REASON, REPAIR_WOULD_LOSE_DATA);
         assertPlans("check_access 4", "stop 4, move_data 4, start 4");
     }
 
@@ -462,7 +501,6 @@ class PlannerTest {
         serving(1, 10, 2, 3);
         waiting(1, CONFLICT_WITH_LEADER);
         assertEquals(List.of(1L), step(1, RemedyAction.FORCE_QUORUM).servers());
-        assertTrue(step(1, RemedyAction.SET_LINES).text().contains("in place of the server, group and weight entries"));
 
         reports.clear();
         waiting(1, VOTERS_ABSTAIN);
@@ -474,8 +512,8 @@ class PlannerTest {
     void emptiedApacheMembersJoinAForcedQuorum() {
         for (long id = 2; id <= 3; id++) {
             reports.add(MemberStatus.builder()
-                    .set(Field.STATE, "serving")
-                    .set(Field.ROLE, id == 2 ? "leader" : "follower")
+                    .set(Field.STATE, MemberState.SERVING)
+                    .set(Field.ROLE, id == 2 ? Role.LEADER : Role.FOLLOWER)
                     .set(Field.ID, id)
                     .set(Field.ZNODES, 15)
                     .config(lines));
@@ -493,7 +531,7 @@ class PlannerTest {
         Stream.of(1, 2).forEach(id -> waiting(id, CANNOT_JOIN));
         MemberStatus.Builder third = waiting(3, MISSING_DATA).set(Field.ZXID, 0);
         assertPlans(reconnect);
-        third.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER.code()).set(Field.INTEGRITY, "damaged");
+        third.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER).set(Field.INTEGRITY, Integrity.DAMAGED);
         assertPlans(reconnect);
     }
 
@@ -502,7 +540,7 @@ class PlannerTest {
         waiting(1, VOTERS_ABSTAIN);
         for (int id = 2; id <= 3; id++) {
             waiting(id, REPAIR_NEEDS_LEADER)
-                    .set(Field.INTEGRITY, "damaged")
+                    .set(Field.INTEGRITY, Integrity.DAMAGED)
                     .set(Field.ZXID, 0)
                     .set(Field.READABLE_ZXID, 0x10000000eL + id);
         }
@@ -519,7 +557,7 @@ class PlannerTest {
                 "stop 14, restore_lines 123, start 123",
                 "stop 14, replace_membership 1, create_initialize 4, start 1, start 4; keeps 1");
         old.memberIds(Field.PREVIOUS_MEMBER_IDS, lines("1", "2", "5"));
-        assertEquals(Remedy.START_VOTERS, status().plans().get(0).remedy());
+        assertEquals(Remedy.START_VOTERS, plans().get(0).remedy());
     }
 
     @Test
@@ -545,7 +583,7 @@ class PlannerTest {
         assertPlans("open_ports 1", everywhere);
         member.config("server.2=zk2:2999:3888");
         assertEquals("server_lines_differ", cause(1));
-        assertPlans("stop 1, align_settings 1, start 1", everywhere);
+        assertPlans("stop 1, set_lines 1, start 1", everywhere);
     }
 
     @Test
@@ -553,7 +591,7 @@ class PlannerTest {
         serving(1, 10, 1, 2, 3);
         MemberStatus clone = waiting(3, CANNOT_JOIN).build();
         reports.remove(3);
-        others.add(Observation.of(new Endpoint("clone", 2181), clone, null));
+        network.reports.put("clone", clone);
         assertPlans("stop_duplicate 3");
         assertEquals(List.of("clone:2181"), step(0, RemedyAction.STOP_DUPLICATE).lines());
         assertEquals(1, status().faultTolerance());

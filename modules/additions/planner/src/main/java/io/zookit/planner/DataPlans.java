@@ -1,0 +1,232 @@
+package io.zookit.planner;
+
+import static io.zookit.planner.RemedyAction.ADD_MEMBER;
+import static io.zookit.planner.RemedyAction.CHANGE_MEMBER;
+import static io.zookit.planner.RemedyAction.CHECK_CREDENTIALS;
+import static io.zookit.planner.RemedyAction.FORCE_QUORUM;
+import static io.zookit.planner.RemedyAction.KEEP_STOPPED;
+import static io.zookit.planner.RemedyAction.MOVE_DATA;
+import static io.zookit.planner.RemedyAction.RESYNC;
+import static io.zookit.planner.RemedyAction.START;
+import static io.zookit.planner.RemedyAction.STOP;
+import static io.zookit.planner.RemedyAction.WAIT;
+import static io.zookit.planner.RunningMembers.without;
+
+import io.zookit.status.EnsembleConfig;
+import io.zookit.status.MemberStatus.Digest;
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.MemberStatus.Integrity;
+import io.zookit.wire.ServerLine;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Builds the plans that keep the data of one member, and make the other running members copy it. */
+record DataPlans(RunningMembers members) {
+    /** Returns the plan in which some members discard their data, and join a serving ensemble. */
+    Plan keepLeader(long leader, List<Long> losers) {
+        String summary = "Keep the data of the leader, " + members.describeData(leader) + ".";
+        return rejoinPlan(new PlanBuilder(Remedy.KEEP_LEADER, summary).keeping(List.of(leader)), leader, losers);
+    }
+
+    Plan repair(long leader, List<Long> damaged) {
+        String summary = "If the disk is healthy, let " + Plan.names(damaged) + " copy the leader's data.";
+        return rejoinPlan(new PlanBuilder(Remedy.REPAIR, summary), leader, damaged);
+    }
+
+    /**
+     * Completes a plan in which some servers stop, discard their data and rejoin the leader. Servers that may have been removed on
+     * purpose or replaced stay stopped, and other servers that the membership lacks are added to it.
+     */
+    private Plan rejoinPlan(PlanBuilder plan, long leader, List<Long> stopped) {
+        List<Long> serving = without(members.ids(RunningMembers::serves), stopped);
+        EnsembleConfig target =
+                members.membership(leader).map(members::withAddresses).orElse(null);
+        List<Long> removed = target == null ? List.of() : members.removedFrom(target, stopped);
+        List<Long> elsewhere = target == null ? List.of() : members.elsewhere(target, stopped);
+        List<Long> joining = without(stopped, Plan.concat(removed, elsewhere));
+        List<Long> agreeing = serving.stream()
+                .filter(id -> members.get(id).report().is(Field.DIGEST, Digest.OK))
+                .toList();
+        // Without matching digests, resync refuses, because nothing shows that the leader's copy is correct. It also
+        // needs server lines.
+        boolean canResync = joining.stream().noneMatch(members.standalone()::contains)
+                && (target == null
+                        ? !agreeing.isEmpty()
+                        : target.faultTolerance(Set.copyOf(agreeing)).isPresent());
+        if (!canResync) {
+            plan.keeping(List.of(leader));
+        }
+        List<Long> unlisted =
+                target == null ? List.of() : without(joining, target.servers().keySet());
+        plan.connectingTo(members.addresses(serving));
+        checkCredentials(plan, leader, unlisted);
+        elsewhere.forEach(id -> plan.stopDuplicate(members.get(id)));
+        plan.on(without(stopped, elsewhere), STOP)
+                .on(removed, KEEP_STOPPED)
+                .on(joining, canResync ? RESYNC : MOVE_DATA);
+        if (target == null) {
+            return plan.on(joining, START).build();
+        }
+        List<Long> listed = without(joining, unlisted);
+        plan.setLines(listed.stream().filter(id -> needsLinesOf(id, leader)).toList(), target, members)
+                .on(listed, START)
+                .on(unlisted.isEmpty() ? List.of() : listed, WAIT);
+        addServers(plan, target, unlisted, !canResync, members.reconfigEnabled(leader));
+        return buildWithRemovalNote(removed, plan);
+    }
+
+    private boolean needsLinesOf(long id, long reference) {
+        return members.standalone().contains(id)
+                || members.get(id)
+                        .report()
+                        .hasOtherLinesThan(members.get(reference).report());
+    }
+
+    private PlanBuilder checkCredentials(PlanBuilder plan, long leader, List<Long> added) {
+        return added.isEmpty() || !members.reconfigEnabled(leader) ? plan : plan.on(List.of(leader), CHECK_CREDENTIALS);
+    }
+
+    private static Plan buildWithRemovalNote(List<Long> removed, PlanBuilder plan) {
+        return removed.isEmpty()
+                ? plan.build()
+                : plan.build()
+                        .withNote("The membership lacks " + Plan.names(removed)
+                                + ". To add members, see docs/operate/membership.md.");
+    }
+
+    /** Returns the plan in which all other members discard their data. */
+    Plan keepMember(long id) {
+        String summary = "Keep the data of " + members.describeData(id) + ".";
+        List<Long> others = without(members.ids(), List.of(id));
+        // Emptied Apache members would not wait for a member that has stored a conflict.
+        boolean canBeElected = members.canLead(id)
+                && others.stream().allMatch(members::votesWhenEmptied)
+                && !members.isDamaged(id)
+                && absentVoters(id).isEmpty()
+                && members.ids().stream().noneMatch(other -> needsLinesOf(other, id));
+        if (!canBeElected) {
+            return force(new PlanBuilder(Remedy.FORCE_MEMBER, summary), id);
+        }
+        return new PlanBuilder(Remedy.EMPTY_OTHERS, summary)
+                .keeping(List.of(id))
+                .on(others, STOP, MOVE_DATA, START)
+                .build();
+    }
+
+    /**
+     * Returns the plan that forces a quorum on the member with the longest log, or none if no member has data. Each member whose history has forked
+     * gets a plan of its own.
+     */
+    List<Plan> forceNewest() {
+        List<Long> forked = members.ids(RunningMembers::hasForked);
+        List<Long> unforked = without(members.withData(), forked);
+        List<Long> histories =
+                members.largestFirst(Plan.concat(unforked.stream().limit(1).toList(), forked));
+        // The highest zxid is the newest only if the others have no more in their logs.
+        List<Long> unsure = unforked.stream()
+                .skip(1)
+                .filter(id ->
+                        !members.isDamaged(id) && !members.get(id).report().has(Field.LOGGED_ZXID))
+                .toList();
+        List<Long> corrupt = members.ids(server -> server.report().is(Field.INTEGRITY, Integrity.DAMAGED));
+        List<Plan> plans = new ArrayList<>();
+        for (long id : histories) {
+            String summary =
+                    "If no majority with intact data can start, continue with " + members.describeData(id) + ".";
+            Plan plan = force(new PlanBuilder(Remedy.FORCE_NEWEST, summary), id);
+            if (!corrupt.isEmpty()) {
+                plan = plan.withNote("Only if the files of " + Plan.names(corrupt) + " are a restored copy of a running"
+                        + " server, accept them instead with zkTool.sh salvage --restored CONFIG.");
+            }
+            if (!unsure.isEmpty()) {
+                plan = plan.withUnknown(
+                        "It is not known whether " + Plan.names(unsure) + " logged later writes."
+                                + " To compare the logs, stop the members, and run zkTool.sh force-quorum CONFIG --dry-run on each.");
+            }
+            plans.add(plan);
+        }
+        return Planner.alternativeHistories(plans);
+    }
+
+    /**
+     * Returns the plan that forces a quorum from the data of one member. The other running members then rejoin. If they kept their data, a majority
+     * of them would form a second ensemble.
+     */
+    private Plan force(PlanBuilder plan, long id) {
+        List<Long> survivor = List.of(id);
+        List<Long> removed = members.membership(id)
+                .map(own -> members.removedFrom(own, without(members.ids(), survivor)))
+                .orElse(List.of());
+        List<Long> remaining = without(members.ids(), removed);
+        List<Long> others = without(remaining, survivor);
+        boolean reconfigEnabled = members.reconfigEnabled(id);
+        plan.keeping(survivor)
+                .connectingTo(members.addresses(survivor))
+                .on(absentVoters(id), KEEP_STOPPED)
+                .on(members.ids(), STOP);
+        if (members.standalone().contains(id)) {
+            members.membership(id).ifPresent(lines -> plan.setLines(survivor, members.withAddresses(lines), members));
+        }
+        plan.on(survivor, FORCE_QUORUM, START).on(reconfigEnabled && !others.isEmpty() ? survivor : List.of(), WAIT);
+        checkCredentials(plan, id, others).on(removed, KEEP_STOPPED).on(others, MOVE_DATA);
+        ServerLine own = members.line(id).orElse(null);
+        if (own == null) {
+            return buildWithRemovalNote(removed, plan);
+        }
+        EnsembleConfig forced =
+                new EnsembleConfig(new TreeMap<>(Map.of(id, own.withVote(true))), Map.of(), Map.of(), 0);
+        EnsembleConfig enlarged = addServers(plan, forced, others, true, reconfigEnabled);
+        // The survivor was an observer, and force-quorum has made it a voter. Restore its role now that there are other
+        // voters.
+        if (!own.voter() && enlarged.voters().size() > 1) {
+            if (reconfigEnabled) {
+                plan.reconfigure(CHANGE_MEMBER, own);
+            } else {
+                plan.on(remaining, WAIT, STOP)
+                        .setLines(remaining, enlarged.with(own), members)
+                        .on(remaining, START);
+            }
+        }
+        return buildWithRemovalNote(removed, plan);
+    }
+
+    /**
+     * Adds stopped servers without data to an ensemble, and returns its new membership. No majority of empty servers starts together,
+     * because it could form an ensemble of its own.
+     *
+     * @param areEmptied false after {@code resync}, whose servers vote only for a member with data
+     */
+    private EnsembleConfig addServers(
+            PlanBuilder plan, EnsembleConfig before, List<Long> added, boolean areEmptied, boolean reconfigEnabled) {
+        List<ServerLine> lines = added.stream()
+                .flatMap(id -> members.line(id).stream())
+                .sorted(Comparator.comparing(line -> !line.voter()))
+                .toList();
+        EnsembleConfig after = before;
+        for (ServerLine line : lines) {
+            after = after.with(line);
+        }
+        if (reconfigEnabled) {
+            plan.setLines(added, after, members);
+            lines.forEach(line -> plan.on(List.of(line.id()), START).reconfigure(ADD_MEMBER, line));
+        } else if (!lines.isEmpty()) {
+            List<Long> all = members.ids().stream()
+                    .filter(after.servers().keySet()::contains)
+                    .toList();
+            List<Long> present = without(all, added);
+            plan.on(present, STOP)
+                    .setLines(all, after, members)
+                    .startInOrder(present, areEmptied ? members.neededVoters(after, added) : List.of(), added);
+        }
+        return after;
+    }
+
+    private Collection<Long> absentVoters(long id) {
+        return members.absent(members.membership(id).map(EnsembleConfig::voters).orElse(List.of()));
+    }
+}
