@@ -260,7 +260,7 @@ class RunbookIT {
         awaitStatus(1, "Server 2 is running but has no leader");
         run("zkServer.sh start $CONFIG", 3);
         awaitStatus(2, "Split brain");
-        for (String commands : List.of(manual.next("Split brain"), manual.next("Split brain"))) {
+        for (String commands : List.of("zkServer.sh stop $CONFIG", "zkTool.sh resync $CONFIG")) {
             run(commands, 2);
             run(commands, 3);
         }
