@@ -22,6 +22,10 @@ final class Choices {
         return random.nextInt(count) == 0;
     }
 
+    int below(int bound) {
+        return random.nextInt(bound);
+    }
+
     <T> T any(List<T> values) {
         return values.get(random.nextInt(values.size()));
     }

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * An operator's shell commands, which were not written for Zookit. They run for each volume, with its path in
- * {@code $DIR} and an empty directory in {@code $SAVED}.
+ * {@code $DIR} and an empty directory in {@code $SAVED}. {@code $DATA_DIR} and {@code $LOG_DIR} are the server's
+ * volumes, and {@code $JAVA} finds the classes of Apache ZooKeeper.
  *
  * @param prepare saves the data, or runs before the restart that precedes a purge
  * @param change restores or deletes files
@@ -29,6 +30,13 @@ record Job(Kind kind, String prepare, String change) {
     private static final String UNPACK = "tar -C $DIR -xf $SAVED/data.tar";
     private static final String DATA_FILES = "\\( -name 'log.*' -o -name 'snapshot.*' \\)";
 
+    private static final Job DELETE_BY_AGE =
+            new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR/version-2 -type f -mtime +7 -delete");
+    private static final Job KEEP_THREE = new Job(
+            Kind.PURGE,
+            "",
+            "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done");
+
     /** Leaves what a slow copy of a running server has: logs and snapshots that are older than the other files. */
     static final Job RESTORE_OF_A_SLOW_COPY = new Job(
             Kind.INEXACT_RESTORE,
@@ -37,7 +45,7 @@ record Job(Kind kind, String prepare, String change) {
 
     static final List<Job> ALL = List.of(
             new Job(Kind.RESTORE, ARCHIVE, "rm -rf $DIR/version-2; " + UNPACK),
-            new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR/version-2 -type f -mtime +7 -delete"),
+            DELETE_BY_AGE,
             new Job(Kind.RESET, "", "rm -rf $DIR/version-2"),
             new Job(Kind.LOSS_OF_DATA_DIR, "", EMPTY_THE_VOLUME),
             new Job(Kind.RESTORE, "rsync -a $DIR/version-2/ $SAVED/", "rsync -a -c --delete $SAVED/ $DIR/version-2/"),
@@ -54,7 +62,7 @@ record Job(Kind kind, String prepare, String change) {
             new Job(Kind.LOSS_OF_DATA_DIR, "", "find $DIR/version-2 -name 'snapshot.*' -delete"),
             new Job(Kind.RESTORE, "tar -C $DIR -cf $SAVED/data.tar .", "rm -rf $DIR; mkdir $DIR; " + UNPACK),
             new Job(Kind.RESET, "", "mv $DIR/version-2 $DIR/version-2.bak"),
-            new Job(Kind.PURGE, "", "cd $DIR/version-2; ls -t | tail -n +11 | xargs rm -rf"),
+            keepEntries(10),
             new Job(
                     Kind.INEXACT_RESTORE,
                     "cp $(ls -d $DIR/version-2/* | grep -E '/(log|snapshot)[.]|Epoch$') $SAVED",
@@ -62,10 +70,31 @@ record Job(Kind kind, String prepare, String change) {
             new Job(Kind.RESTORE, "rsync -a $DIR/ $SAVED/", "rsync -a -c --delete $SAVED/ $DIR/"),
             new Job(Kind.RESET, "", "find $DIR/version-2 -type f -delete"),
             new Job(Kind.LOSS_OF_LOG_DIR, "", "find $DIR/version-2 -type f -name 'log.*' -delete"),
+            KEEP_THREE);
+
+    /** The jobs that are commonly published for ZooKeeper. */
+    static final List<Job> PUBLISHED = List.of(
+            new Job(
+                    Kind.RESTORE,
+                    "find $DIR/version-2 -maxdepth 1 -type f " + DATA_FILES + " -exec cp -p {} $SAVED \\;",
+                    EMPTY_THE_VOLUME + "; mkdir $DIR/version-2; find $SAVED -type f -exec cp -p {} $DIR/version-2 \\;"),
+            new Job(Kind.RESTORE, ARCHIVE, "rm -f $DIR/version-2/log.* $DIR/version-2/snapshot.*; " + UNPACK),
+            KEEP_THREE,
             new Job(
                     Kind.PURGE,
                     "",
-                    "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done"));
+                    "for name in log snapshot; do find $DIR -type f -name \"$name.*\" | xargs -r ls -t | tail -n +4 | xargs rm -f; done"),
+            keepEntries(10),
+            keepEntries(20),
+            DELETE_BY_AGE,
+            new Job(
+                    Kind.PURGE,
+                    "",
+                    "$JAVA -XX:TieredStopAtLevel=1 org.apache.zookeeper.server.PurgeTxnLog $LOG_DIR $DATA_DIR -n 3"));
+
+    private static Job keepEntries(int count) {
+        return new Job(Kind.PURGE, "", "cd $DIR/version-2; ls -t | tail -n +" + (count + 1) + " | xargs rm -rf");
+    }
 
     /** Returns whether the backup includes all of {@code version-2}, as opposed to the files that it names. */
     boolean savesAllFiles() {

@@ -36,7 +36,6 @@ final class JobStep implements Procedure.Action {
     /** How long members may take to serve before they count as refusing. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
-    /** A batch fills about eight log segments. */
     private static final int BATCH = 30;
 
     private static final int ZNODE_BYTES = 15_000;
@@ -47,6 +46,7 @@ final class JobStep implements Procedure.Action {
 
     private final Job job;
     private final boolean busy;
+    private final int writesBefore;
     private final List<Integer> ids;
     private final Layout layout;
     private final Set<Option> options;
@@ -59,7 +59,13 @@ final class JobStep implements Procedure.Action {
 
     /** @param busy whether a client writes during a backup or purge. For other jobs, the servers are killed instead of stopped */
     JobStep(Job job, boolean busy, Layout layout, Set<Option> options) {
+        this(job, busy, BATCH, layout, options);
+    }
+
+    /** @param writesBefore the number of writes before the job, which decides its moment between two snapshots */
+    JobStep(Job job, boolean busy, int writesBefore, Layout layout, Set<Option> options) {
         this.job = job;
+        this.writesBefore = writesBefore;
         this.busy = busy;
         this.layout = layout;
         this.options = options;
@@ -167,7 +173,7 @@ final class JobStep implements Procedure.Action {
         }
 
         Outcome run() throws Exception {
-            application.write(members.get(0), BATCH);
+            application.write(members.get(0), writesBefore);
             return switch (job.kind()) {
                 case PURGE -> purge();
                 case RESTORE, INEXACT_RESTORE -> backUpAndRestore();
@@ -328,14 +334,26 @@ final class JobStep implements Procedure.Action {
             return volume.resolveSibling("saved-" + volume.getFileName());
         }
 
+        private Map<String, String> environment(Path volume, Path saved) {
+            List<Path> ofServer = ids.stream()
+                    .map(id -> deployment.host(id).volumes())
+                    .filter(volumes -> volumes.contains(volume))
+                    .findFirst()
+                    .orElseThrow();
+            return Map.of(
+                    "DIR", volume.toString(),
+                    "SAVED", saved.toString(),
+                    "DATA_DIR", ofServer.get(0).toString(),
+                    "LOG_DIR", ofServer.get(ofServer.size() - 1).toString(),
+                    "JAVA", Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                    "CLASSPATH", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
+        }
+
         private boolean shell(String commands) throws Exception {
             boolean succeeded = true;
             for (Path volume : volumes()) {
                 Path saved = Files.createDirectories(saved(volume));
-                ToolRun run = ToolRun.of(
-                        saved,
-                        Map.of("DIR", volume.toString(), "SAVED", saved.toString()),
-                        List.of("sh", "-euc", commands));
+                ToolRun run = ToolRun.of(saved, environment(volume, saved), List.of("sh", "-euc", commands));
                 System.out.print(run.text());
                 succeeded &= run.exitCode() == 0;
             }

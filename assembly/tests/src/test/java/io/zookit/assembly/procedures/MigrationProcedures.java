@@ -30,23 +30,54 @@ final class MigrationProcedures {
         void applyTo(Migration migration) throws Exception;
     }
 
-    private MigrationProcedures(Choices choices, Set<Option> options) {
+    private MigrationProcedures(Choices choices, Set<Option> options, int servers) {
         this.options = options;
         this.choices = choices;
-        // Most procedures have a standalone server, because a leader would replace the wrong data of a member.
-        layout = Layout.of(choices.oneIn(4) ? 3 : 1, 0, choices.oneIn(2));
+        layout = Layout.of(servers, 0, choices.oneIn(2));
     }
 
     static Procedure generate(long seed) {
         Choices choices = new Choices(seed);
         Set<Option> options = choices.options();
         options.remove(Option.STANDALONE_DISABLED);
-        return new Procedure("migration " + seed, options, new MigrationProcedures(choices, options).steps(seed));
+        // Most procedures have a standalone server, because a leader would replace the wrong data of a member.
+        int servers = choices.oneIn(4) ? 3 : 1;
+        return new Procedure(
+                "migration " + seed, options, new MigrationProcedures(choices, options, servers).steps(seed));
+    }
+
+    /** Runs the {@linkplain Job#PUBLISHED published jobs} in random order. Four consecutive seeds cover both engines with one and three servers. */
+    static Procedure publishedJobs(long seed) {
+        Choices choices = new Choices(seed);
+        Set<Option> options = choices.options();
+        options.removeAll(Set.of(Option.STANDALONE_DISABLED, Option.QUORUM_TLS));
+        options.add(Option.FREQUENT_SNAPSHOTS);
+        MigrationProcedures generator = new MigrationProcedures(choices, options, seed % 4 < 2 ? 1 : 3);
+        List<Step> steps = generator.firstSteps(seed % 2 == 0 ? Origin.NEW : Origin.MIGRATED);
+        for (Job job : choices.shuffled(Job.PUBLISHED)) {
+            JobStep step = new JobStep(job, true, 30 + choices.below(30), generator.layout, options);
+            steps.add(generator.step(step.toString(), step));
+        }
+        return new Procedure("published jobs " + seed, options, steps);
     }
 
     /** Consecutive seeds combine each job with each origin of the directory, because their numbers are coprime. */
     private List<Step> steps(long seed) {
         Origin origin = Origin.values()[Math.floorMod(seed, Origin.values().length)];
+        List<Step> steps = firstSteps(origin);
+        steps.add(job(seed));
+        if (choices.oneIn(3)) {
+            steps.add(change("use the layout of release 1.2.0", layout.ids(), Migration::useOldLayout));
+        }
+        int changes = choices.oneIn(3) ? CHANGES_IN_LONG_PROCEDURE : CHANGES;
+        for (int i = 0; i < changes; i++) {
+            steps.add(choices.any(possibleSteps()));
+        }
+        steps.add(job(seed + Job.ALL.size() / 2));
+        return steps;
+    }
+
+    private List<Step> firstSteps(Origin origin) {
         Step first = origin == Origin.NEW
                 ? change("start Zookit", layout.ids(), Migration::switchToZookit)
                 : change("start ZooKeeper", layout.ids(), Migration::installZooKeeper);
@@ -60,15 +91,6 @@ final class MigrationProcedures {
         } else if (origin == Origin.CONVERTED) {
             steps.add(change("convert", layout.ids(), Migration::convert));
         }
-        steps.add(job(seed));
-        if (choices.oneIn(3)) {
-            steps.add(change("use the layout of release 1.2.0", layout.ids(), Migration::useOldLayout));
-        }
-        int changes = choices.oneIn(3) ? CHANGES_IN_LONG_PROCEDURE : CHANGES;
-        for (int i = 0; i < changes; i++) {
-            steps.add(choices.any(possibleSteps()));
-        }
-        steps.add(job(seed + Job.ALL.size() / 2));
         return steps;
     }
 

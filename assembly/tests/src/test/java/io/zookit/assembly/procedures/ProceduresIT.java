@@ -54,6 +54,12 @@ class ProceduresIT {
         compare(MigrationProcedures.generate(seed));
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("jobSeeds")
+    void publishedJobs(long seed) throws Exception {
+        compare(MigrationProcedures.publishedJobs(seed));
+    }
+
     /** Release 1.2.0 fails each of the first five seeds for a different reason. */
     static LongStream membershipSeeds() {
         return selectedSeedsOr(7, 13, 23, 69, 326, 11, 187, 197);
@@ -61,6 +67,10 @@ class ProceduresIT {
 
     static LongStream migrationSeeds() {
         return selectedSeedsOr(1, 2, 3);
+    }
+
+    static LongStream jobSeeds() {
+        return selectedSeedsOr(0, 1, 2, 3);
     }
 
     private static LongStream selectedSeedsOr(long... defaults) {
