@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LayoutRulesTest {
     private static final SourceTree SOURCE_TREE = SourceTree.here();
 
-    /** The modules that each module may require besides the JDK. A new entry needs a reason in ARCHITECTURE.md. */
+    /** The modules that each module may require besides the JDK. */
     private static final Map<String, Set<String>> MAY_REQUIRE = Map.ofEntries(
             Map.entry("model", Set.of()),
             Map.entry("wire", Set.of("io.zookit.model")),
