@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.wire.Branches;
 import io.zookit.wire.EpochIds;
@@ -61,7 +62,7 @@ final class StorageBridge implements StorageEffects {
         if (isFree()) {
             replica.log(zxid, record);
         } else {
-            replica.logDeferred(zxid, record);
+            replica.handle(new ReplicaEvent.Proposed(zxid, record));
             waiting.add(() -> replica.log(zxid, record));
         }
     }
@@ -203,16 +204,16 @@ final class StorageBridge implements StorageEffects {
 
     @Override
     public void repairRefused(String reason) {
-        replica.repairRefused(reason);
+        replica.handle(new ReplicaEvent.RepairRefused(reason));
     }
 
     @Override
     public void reload() {
         afterReload = ZabNode::stateReloaded;
         if (keptZxid == 0) {
-            replica.reload();
+            replica.handle(new ReplicaEvent.Reload());
         } else {
-            replica.truncated(keptZxid);
+            replica.handle(new ReplicaEvent.Truncated(keptZxid));
         }
     }
 
@@ -238,7 +239,7 @@ final class StorageBridge implements StorageEffects {
             history.retireLog(zxid);
             loop.execute(() -> {
                 afterReload = node -> node.snapshotInstalled(zxid, hasWrites);
-                replica.reload();
+                replica.handle(new ReplicaEvent.Reload());
             });
         }));
     }

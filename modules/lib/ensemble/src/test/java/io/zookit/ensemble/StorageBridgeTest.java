@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.memory.MemoryStorageProvider;
@@ -38,8 +39,8 @@ class StorageBridgeTest {
                     afterLog.add((Runnable) arguments[0]);
                     yield take("work");
                 }
-                case "logDeferred" -> {
-                    deferred.add((Long) arguments[0]);
+                case "handle" -> {
+                    deferred.add(((ReplicaEvent.Proposed) arguments[0]).zxid());
                     yield null;
                 }
                 case "inBackground" -> {

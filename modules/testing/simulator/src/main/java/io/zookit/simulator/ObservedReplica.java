@@ -110,6 +110,11 @@ final class ObservedReplica implements EnsembleReplica {
         }
     }
 
+    @Override
+    public void roleChanged(Role role, long epoch) {
+        handle(new ReplicaEvent.RoleChanged(role, epoch));
+    }
+
     private void observe(ReplicaEvent event) {
         if (event instanceof ReplicaEvent.Proposed proposed) {
             trace("defers", proposed.zxid(), 0);

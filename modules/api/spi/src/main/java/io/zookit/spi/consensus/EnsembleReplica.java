@@ -24,22 +24,6 @@ public interface EnsembleReplica extends Replica {
         handle(new ReplicaEvent.RoleChanged(role, epoch));
     }
 
-    default void logDeferred(long zxid, byte[] record) {
-        handle(new ReplicaEvent.Proposed(zxid, record));
-    }
-
-    default void reload() {
-        handle(new ReplicaEvent.Reload());
-    }
-
-    default void truncated(long lastKeptZxid) {
-        handle(new ReplicaEvent.Truncated(lastKeptZxid));
-    }
-
-    default void repairRefused(String reason) {
-        handle(new ReplicaEvent.RepairRefused(reason));
-    }
-
     /**
      * Returns the open storage. The consensus reads from it, stores its epochs in it, and modifies the log and the
      * snapshots as described in {@link #afterLog}.
