@@ -110,6 +110,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
             }
 
             @Override
+            public int filesNeededAfter(long snapshotZxid) {
+                return log.filesNeededAfter(snapshotZxid);
+            }
+
+            @Override
             public long precedingZxid() {
                 return log.precedingZxid();
             }

@@ -42,6 +42,11 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
         return stored.segments();
     }
 
+    @Override
+    public List<Segment> parts(Segment segment) {
+        return stored.parts(segment);
+    }
+
     /** Reports an intact record that cannot be decoded in {@link #record}, so that callers can continue after it. */
     private static final class Records implements StorageArchive.SegmentReader {
         private final StorageArchive.SegmentReader stored;
