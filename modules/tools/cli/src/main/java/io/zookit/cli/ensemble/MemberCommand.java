@@ -146,7 +146,7 @@ public final class MemberCommand {
 
     @Command(
             name = "check",
-            description = "Check that the ensemble accepts membership changes with your credentials. Changes nothing.",
+            description = "Check that your credentials may change the membership. Changes nothing.",
             mixinStandardHelpOptions = true)
     static final class Check extends EnsembleCommand {
         @Override

@@ -9,6 +9,7 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.ZnodePath;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
@@ -37,6 +38,9 @@ import java.util.function.UnaryOperator;
 record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force, PrintWriter out) {
     /** A member within this many transactions of the leader has caught up. Under load, the lag is rarely zero. */
     private static final long CAUGHT_UP_LAG = 1_000;
+
+    /** The version of {@code /zookeeper/config} starts at -1. */
+    private static final int IMPOSSIBLE_VERSION = -2;
 
     /**
      * Adds a member, or completes an interrupted addition.
@@ -288,12 +292,12 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return after;
     }
 
-    /** Sends a reconfiguration of a version that cannot exist. The leader checks the version only after the permission. */
+    /** Sends a write that needs the same permission, and cannot succeed. A reconfiguration would check its version first. */
     void checkPermission() throws InterruptedException {
         EnsembleStatus status = ensemble.status();
-        String lines = String.join(",", config(status).lines());
+        EnsembleCommand.requireLeader(status);
         try (Client client = ensemble.connect(entryPoints(status))) {
-            Client.await(client.reconfigure(null, null, lines, Long.MAX_VALUE));
+            Client.await(client.set(ZnodePath.CONFIG, null, IMPOSSIBLE_VERSION));
         } catch (ClientException failure) {
             if (failure.code() != ErrorCode.BAD_VERSION) {
                 throw refusal(EnsembleAccess.explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
