@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,20 +219,6 @@ final class LockedStorage implements ForwardingStorage {
             throw new StorageException(
                     "cannot create and lock " + location() + ": " + e + "; make the server's user the owner", e);
         }
-    }
-
-    /** See {@link StorageAdapters#isInUse}. A lock that this user may not take counts as free. */
-    static boolean isLocked(Path directory) throws IOException {
-        try (Stream<Path> files = Files.find(directory, 2, (file, attributes) -> file.endsWith(LOCK_FILE))) {
-            for (Path file : files.filter(Files::isWritable).toList()) {
-                try (ExclusiveFileLock lock = ExclusiveFileLock.tryLock(file)) {
-                    if (lock == null) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
     }
 
     private void lock(Path directory) throws IOException {

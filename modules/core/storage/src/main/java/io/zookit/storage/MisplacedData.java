@@ -6,9 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,34 +30,27 @@ public record MisplacedData(String storage, boolean isEncoded) {
     /** A refused startup of an earlier release or of a delegating plugin can leave values beside an inner folder. Those do not count. */
     private static Optional<String> twoLayouts(List<Path> roots) throws IOException {
         boolean hasInner = MapdbLayout.INNER.existsIn(roots);
-        boolean hasOlderLayout = hasInner || MapdbLayout.BESIDE.existsIn(roots);
-        Map<MapdbLayout, Path> used = new EnumMap<>(MapdbLayout.class);
-        for (Path root : hasOlderLayout ? roots : List.<Path>of()) {
-
-            boolean isInner = Files.isDirectory(MapdbLayout.INNER.folder(root));
-            for (MapdbLayout layout : MapdbLayout.values()) {
-                boolean isUsed =
-                        switch (layout) {
-                            case FLAT -> MapdbLayout.hasData(List.of(root), StoredData.MAPDB);
-                            case INNER -> isInner;
-                            case BESIDE -> {
-                                FolderContent beside = hasInner || MapdbLayout.hasData(roots, StoredData.MAPDB)
-                                        ? FolderContent.of(layout.folder(root), StoredData.MAPDB)
-                                        : null;
-                                yield beside != null
-                                        && (beside.hasData() || (beside.hasValues() && hasInner && !isInner));
-                            }
-                        };
-                if (isUsed) {
-                    used.putIfAbsent(layout, layout.folder(root).toAbsolutePath());
-                }
-            }
+        boolean hasFlatData =
+                (hasInner || MapdbLayout.BESIDE.existsIn(roots)) && MapdbLayout.hasData(roots, StoredData.MAPDB);
+        boolean hasBeside = false;
+        for (Path root : hasInner || hasFlatData ? roots : List.<Path>of()) {
+            FolderContent beside = FolderContent.of(MapdbLayout.BESIDE.folder(root), StoredData.MAPDB);
+            hasBeside |=
+                    beside.hasData() || (beside.hasValues() && hasInner && !MapdbLayout.INNER.existsIn(List.of(root)));
         }
-        return used.size() < 2
-                ? Optional.empty()
-                : Optional.of(
-                        "mapdb has files in two layouts, directly in each of " + used.values()
-                                + ". If you were moving them, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir");
+        if (!hasBeside && !(hasInner && hasFlatData)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "mapdb has files in two layouts, directly in "
+                        + (hasFlatData ? MapdbLayout.FLAT : MapdbLayout.INNER)
+                                .folder(roots.get(0))
+                                .toAbsolutePath()
+                        + " and in "
+                        + (hasBeside ? MapdbLayout.BESIDE : MapdbLayout.INNER)
+                                .folder(roots.get(0))
+                                .toAbsolutePath()
+                        + ", or likewise in dataLogDir. If you were moving them, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir");
     }
 
     private static Optional<String> wrongDirectory(Config config) throws IOException {

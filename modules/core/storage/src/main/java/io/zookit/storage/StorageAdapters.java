@@ -10,7 +10,6 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.storage.codec.EncodedStorage;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -40,11 +39,6 @@ public final class StorageAdapters {
 
     private static ByteStorage engine(ByteStorageProvider provider, PluginContext context) {
         return Objects.requireNonNull(provider.byteStorage(context), "byteStorage returned null");
-    }
-
-    /** Returns whether another process has opened a {@link ByteStorage} in a directory, or directly below it. */
-    public static boolean isInUse(Path directory) throws IOException {
-        return LockedStorage.isLocked(directory);
     }
 
     /** Returns an unopened storage that passes the content of another unopened one through a codec. */

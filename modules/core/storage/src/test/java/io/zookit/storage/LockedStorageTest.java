@@ -11,6 +11,7 @@ import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +27,9 @@ class LockedStorageTest {
         Path data = directory.resolve("data");
         try (Storage storage = provider.storage(data, directory.resolve("log"))) {
             storage.open();
-            assertTrue(StorageAdapters.isInUse(data));
+            assertTrue(StorageLocks.isHeld(List.of(data)));
         }
-        assertFalse(StorageAdapters.isInUse(data));
+        assertFalse(StorageLocks.isHeld(List.of(data)));
         try (Storage storage = provider.storage(data, directory.resolve("typo"))) {
             assertEquals(
                     StorageException.class,

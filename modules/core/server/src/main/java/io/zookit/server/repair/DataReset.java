@@ -61,7 +61,7 @@ public final class DataReset {
                     + config.dataDir().resolve(StorageOwnership.FILE) + " first");
         }
 
-        RunningServerGuard.requireStopped(config, found);
+        RunningServerGuard.requireStopped(data);
         for (Path path : paths) {
             delete(path);
         }

@@ -164,9 +164,11 @@ final class DirectoryCheck {
         }
         if (selected.equals(StoredData.MAPDB) && !found.pathsOf(selected).isEmpty() && !directory.isFlat()) {
             warnings.add("the data is in " + foldersOf(selected)
-                    + ", where backup and purge jobs on version-2/log.* and snapshot.* miss it."
+                    + (found.isOutsideApacheFolder(selected)
+                            ? ", so copying version-2 saves nothing, and its purge jobs delete nothing."
+                            : ", where backup and purge jobs on version-2/log.* and snapshot.* miss it.")
                     + " To move it to version-2, stop the server and run: zkTool.sh convert --flatten " + configFile()
-                    + ". Such purge jobs then take effect");
+                    + ". Purge jobs then take effect");
         }
         if (!found.isOutsideApacheFolder(selected)) {
             return warnings;
@@ -178,7 +180,7 @@ final class DirectoryCheck {
                     + ". A backup job that copies it does not save the current data."
                     + " Switch such jobs to bin/zkTool.sh backup, and then move the old files " + oldApacheData
                     + " away; a rollback does not need them");
-        } else {
+        } else if (!selected.equals(StoredData.MAPDB)) {
             warnings.add(
                     "the data is in " + foldersOf(selected) + ", so copying " + apacheFolder
                             + " saves nothing, and deleting it resets nothing. Back up the whole dataDir and dataLogDir, or use bin/zkTool.sh backup");

@@ -29,19 +29,15 @@ public final class RunningServerGuard {
     private RunningServerGuard() {}
 
     /**
-     * Throws a {@link StorageException} if a server visibly uses any storage in the directories of a configuration. This process must
-     * not have one of them open, because testing a lock would release it.
+     * Throws a {@link StorageException} if a server visibly uses any storage in the directories. This process must not have one of them open,
+     * because testing a lock would release it.
      */
     public static void requireStopped(DataDirectory directory) {
-        var unused = directory.read(() -> {
-            requireStopped(directory.config(), DirectoryInventory.scan(directory.config()));
-            return true;
-        });
-    }
-
-    static void requireStopped(Config config, DirectoryInventory inventory) throws IOException {
-        if (StorageLocks.isHeld(
-                inventory.paths().values().stream().flatMap(List::stream).toList())) {
+        Config config = directory.config();
+        DirectoryInventory inventory = directory.scan();
+        List<Path> paths =
+                inventory.paths().values().stream().flatMap(List::stream).toList();
+        if (directory.read(() -> StorageLocks.isHeld(paths))) {
             throw refusal(config.dataDir() + " is in use by another server", "Stop that server first");
         }
         if (inventory.withData().contains(StoredData.FILES)) {

@@ -7,11 +7,13 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -76,7 +78,7 @@ public final class StorageCopy {
 
     private void copyAll() throws IOException {
         for (Path path : place.directory().paths()) {
-            if (StorageAdapters.isInUse(path)) {
+            if (StorageLocks.isHeld(List.of(path))) {
                 throw new ToolException(
                         path
                                 + " is in use by a server that has no socket for tools; see its log. Use --server, or stop it.");
