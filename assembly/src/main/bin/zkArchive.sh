@@ -129,14 +129,15 @@ exec 3>&-
 # A restart reads a snapshot, and writing one loads most of the same classes. The server takes it while the clients below run.
 request="$work/data/snapshot-request"
 [ ! -d "$work/data" ] || : > "$request"
-# zkCli.sh and zkTool.sh each have an archive of their own, of one command with this server.
+# zkCli.sh and zkTool.sh each have an archive of their own, of typical commands with this server.
 client="$ZOOKEEPER_PREFIX/client-classes.jsa"
 tool="$ZOOKEEPER_PREFIX/tool-classes.jsa"
 rm -f "$client.new" "$tool.new"
 run_tool() {
-  JVMFLAGS="" CLIENT_JVMFLAGS="$1" "$ZOOBINDIR/zkTool.sh" --config "$work" status --server "127.0.0.1:$port" > /dev/null 2>&1
+  JVMFLAGS="" CLIENT_JVMFLAGS="$1" "$ZOOBINDIR/zkTool.sh" --config "$work" status --server "127.0.0.1:$port" "${@:2}" > /dev/null 2>&1
 }
 run_tool "-XX:DumpLoadedClassList=$new.tool"
+run_tool "-XX:DumpLoadedClassList=$new.json" --json
 JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new -Xlog:cds=off -Xlog:cds+dynamic=off" \
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
 printf '%s\n' "create /archive" "set /archive data" "delete /archive" |
@@ -187,7 +188,8 @@ if ! dump_with_plugin_classes && ! dump "$new.list"; then
   exit 1
 fi
 # Only a static archive can hold picocli, whose class files have an old version. It cannot if a listed lambda, or its class, links it.
-if ! grep -Esv '^@.*(picocli/|io/zookit/cli/Main )' "$new.tool" > "$new.tool.list" ||
+# The two lists number their classes differently, and the JDK's own class loaders need no numbers.
+if ! sed -E '/^@.*(picocli\/|io\/zookit\/cli\/Main )| source: /d; s/ id: [0-9]+$//' "$new.tool" "$new.json" > "$new.tool.list" 2> /dev/null ||
   ! run_tool "-XX:+UseG1GC -Xshare:dump -XX:SharedClassListFile=$new.tool.list -XX:SharedArchiveFile=$tool.new"; then
   rm -f "$tool.new"
 fi
