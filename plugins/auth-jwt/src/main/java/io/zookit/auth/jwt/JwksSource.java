@@ -1,19 +1,23 @@
 package io.zookit.auth.jwt;
 
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetRetrievalException;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.BoundedInputStream;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import io.zookit.model.TextFiles;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +25,11 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.text.ParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -33,6 +39,9 @@ import javax.net.ssl.TrustManagerFactory;
  * and token files are read each time, because Kubernetes rotates them.
  */
 final class JwksSource implements JWKSetSource<SecurityContext> {
+    /** The member of a returned set that lists the defects of the keys that could not be parsed. */
+    static final String MALFORMED = "malformed";
+
     /** Nimbus refuses a text that reaches this size. */
     private static final int BYTES_LIMIT = (1 << 20) + 1;
 
@@ -44,8 +53,10 @@ final class JwksSource implements JWKSetSource<SecurityContext> {
     private final Optional<Path> caFile;
     private final Optional<Path> bearerFile;
     private final int timeoutMillis;
+    private final ServerClock clock;
 
-    JwksSource(String location, Settings settings) {
+    JwksSource(String location, Settings settings, ServerClock clock) {
+        this.clock = clock;
         this.location = location;
         isUrl = location.contains("://");
         if (isUrl && !location.matches(SAFE_URL)) {
@@ -59,7 +70,7 @@ final class JwksSource implements JWKSetSource<SecurityContext> {
     /** Reads the local files, so that a mistake in them stops the startup. */
     void validate() throws IOException, ParseException, GeneralSecurityException {
         if (isUrl) {
-            retriever();
+            request();
         } else {
             read();
         }
@@ -75,32 +86,70 @@ final class JwksSource implements JWKSetSource<SecurityContext> {
         }
     }
 
+    /** Parses each key separately, because a malformed key must not invalidate the others (RFC 7517, section 5). */
+    @SuppressWarnings("unchecked") // The names in a JSON object are strings.
     private JWKSet read() throws IOException, ParseException, GeneralSecurityException {
-        return JWKSet.parse(
-                isUrl
-                        ? retriever()
-                                .retrieveResource(URI.create(location).toURL())
-                                .getContent()
-                        : TextFiles.read(new BoundedInputStream(Files.newInputStream(Path.of(location)), BYTES_LIMIT)));
+        Map<String, Object> set =
+                JSONObjectUtils.parse(isUrl ? fetch() : text(Files.newInputStream(Path.of(location))));
+        if (set == null || !(set.get("keys") instanceof List<?> entries)) {
+            throw new ParseException("the JSON has no array \"keys\"", 0);
+        }
+        List<JWK> keys = new ArrayList<>();
+        List<String> malformed = new ArrayList<>();
+        for (Object entry : entries) {
+            Map<?, ?> members = entry instanceof Map<?, ?> object ? object : Map.of();
+            try {
+                keys.add(JWK.parse((Map<String, Object>) members));
+            } catch (ParseException | RuntimeException defect) {
+                malformed.add(members.get("kid") + ": " + defect.getMessage());
+            }
+        }
+        return new JWKSet(keys, Map.of(MALFORMED, malformed));
     }
 
-    private DefaultResourceRetriever retriever() throws IOException, GeneralSecurityException {
-        SSLSocketFactory sockets = caFile.isEmpty() ? null : trusting(caFile.get());
-        var retriever = new DefaultResourceRetriever(timeoutMillis, timeoutMillis, BYTES_LIMIT, true, sockets) {
-            @Override
-            protected HttpURLConnection openHTTPConnection(URL url) throws IOException {
-                HttpURLConnection connection = super.openHTTPConnection(url);
-                // A redirect keeps its protocol, so one from localhost could lead to another host without TLS.
-                connection.setInstanceFollowRedirects(url.getProtocol().equals("https"));
-                return connection;
+    private static String text(InputStream in) throws IOException {
+        return TextFiles.read(new BoundedInputStream(in, BYTES_LIMIT));
+    }
+
+    /** Nimbus's retriever limits only each read, so a response that trickles in would block all later refreshes. */
+    private String fetch() throws IOException, GeneralSecurityException {
+        long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
+        HttpURLConnection connection = request();
+        try {
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("HTTP status " + connection.getResponseCode());
             }
-        };
-        if (bearerFile.isPresent()) {
-            String token =
-                    TextFiles.read(Files.newInputStream(bearerFile.get())).replaceAll("\\s", "");
-            retriever.setHeaders(Map.of("Authorization", List.of("Bearer " + token)));
+            return text(new FilterInputStream(connection.getInputStream()) {
+                @Override
+                public int read(byte[] into, int from, int count) throws IOException {
+                    if (clock.monotonicMillis() > deadlineMillis) {
+                        throw new SocketTimeoutException("the response took more than " + timeoutMillis + " ms");
+                    }
+                    return in.read(into, from, count);
+                }
+            });
+        } finally {
+            connection.disconnect();
         }
-        return retriever;
+    }
+
+    /** Prepares a request without connecting. */
+    private HttpURLConnection request() throws IOException, GeneralSecurityException {
+        SSLSocketFactory sockets = caFile.isEmpty() ? null : trusting(caFile.get());
+        var connection = (HttpURLConnection) URI.create(location).toURL().openConnection();
+        connection.setConnectTimeout(timeoutMillis);
+        connection.setReadTimeout(timeoutMillis);
+        // A redirect keeps its protocol, so one from localhost could lead to another host without TLS.
+        connection.setInstanceFollowRedirects(connection instanceof HttpsURLConnection);
+        if (sockets != null && connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(sockets);
+        }
+        connection.setRequestProperty("Accept", "application/jwk-set+json, application/json, */*");
+        if (bearerFile.isPresent()) {
+            String token = TextFiles.read(Files.newInputStream(bearerFile.get()));
+            connection.setRequestProperty("Authorization", "Bearer " + token.replaceAll("\\s", ""));
+        }
+        return connection;
     }
 
     private static SSLSocketFactory trusting(Path pem) throws IOException, GeneralSecurityException {

@@ -189,7 +189,7 @@ final class SigningKeys implements Lifecycle {
 
     private void use(JWKSet set) {
         long nowMillis = nowMillis();
-        List<String> ignored = new ArrayList<>();
+        List<Object> ignored = new ArrayList<>();
         keys.keySet().forEach(fingerprint -> missingSinceMillis.putIfAbsent(fingerprint, nowMillis));
         for (JWK published : set.getKeys()) {
             try {
@@ -210,8 +210,10 @@ final class SigningKeys implements Lifecycle {
         absentIds.replaceAll((id, confirmed) -> true);
         lastSet = set;
         lastSuccessMillis = nowMillis;
+        boolean noneUsable = ignored.size() == set.size();
+        ignored.addAll((List<?>) set.getAdditionalMembers().getOrDefault(JwksSource.MALFORMED, List.of()));
         String from = " from " + source + (ignored.isEmpty() ? "" : "; ignoring " + ignored);
-        if (ignored.size() == set.size()) {
+        if (noneUsable) {
             log(true, "There is no usable token signing key" + from + ". Check auth.jwt.jwks and auth.jwt.algorithms");
         } else {
             log(

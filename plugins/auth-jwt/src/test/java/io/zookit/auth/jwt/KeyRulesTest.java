@@ -160,6 +160,8 @@ class KeyRulesTest {
     @Test
     void unusableKeysAreIgnoredOneByOne() throws Exception {
         List<Object> unusable = List.of(
+                "text",
+                Map.of("kty", "RSA"),
                 Map.of("kty", "oct", "k", "c2VjcmV0"),
                 Map.of("kty", "future"),
                 rsaWithBits(2_047),

@@ -223,6 +223,22 @@ class LocalIssuerTest {
     }
 
     @Test
+    void aSlowResponseIsDiscarded() {
+        for (int excess = 0; excess < 2; excess++) {
+            Duration delay = Duration.ofMillis(60_000 + excess);
+            issuer.createContext("/slow" + excess, exchange -> {
+                clock.forward(delay);
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(jwksBody.getBytes(UTF_8));
+                exchange.close();
+            });
+            settings.put("jwks", "https://127.0.0.1:" + issuer.getAddress().getPort() + "/slow" + excess);
+            create().keys().refresh();
+            assertEquals(excess, scheme.keys().failures(), "only the response after the timeout fails");
+        }
+    }
+
+    @Test
     void aRedirectWithoutTlsIsNotFollowed() throws IOException {
         HttpServer plain = HttpServer.create(ADDRESS, 0);
         plain.createContext("/", exchange -> {
