@@ -6,12 +6,12 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.zookit.model.Escapes;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
@@ -24,11 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonWriter {
     private static final long JAVASCRIPT_INTEGER_MAX = 1L << 53;
     private static final char DELETE = 0x7f;
-    private static final JsonFactory JACKSON = JsonFactory.builder()
-            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
-            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
-            .build()
-            .setCharacterEscapes(new ControlEscapes());
+    private static final JsonFactory JACKSON = JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
 
     /** The layout and escaping of the output. */
     public enum Style {
@@ -60,7 +56,7 @@ public final class JsonWriter {
 
     /** Writes a value without holding its whole text in memory, and flushes the writer. */
     public static void write(@Nullable Object value, Style style, Writer out) throws IOException {
-        JsonGenerator json = JACKSON.createGenerator(out).setHighestNonEscapedChar(style == Style.ASCII ? DELETE : 0);
+        JsonGenerator json = JACKSON.createGenerator(out).setCharacterEscapes(new ControlEscapes(style == Style.ASCII));
         generate(value, style, style == Style.INDENTED ? json.useDefaultPrettyPrinter() : json);
         // After a failure, closing would complete the brackets and make a partial result look whole.
         json.close();
@@ -95,9 +91,12 @@ public final class JsonWriter {
         private static final long serialVersionUID = 1;
 
         private final int[] ascii = standardAsciiEscapesForJSON();
+        private final boolean asciiOnly;
 
-        ControlEscapes() {
-            ascii[DELETE] = ESCAPE_STANDARD;
+        ControlEscapes(boolean asciiOnly) {
+            this.asciiOnly = asciiOnly;
+            // Jackson's own escapes have uppercase digits, and its option for lowercase would require version 2.14.
+            Arrays.setAll(ascii, each -> each == DELETE || ascii[each] == ESCAPE_STANDARD ? ESCAPE_CUSTOM : ascii[each]);
         }
 
         @Override
@@ -107,7 +106,7 @@ public final class JsonWriter {
 
         @Override
         public @Nullable SerializableString getEscapeSequence(int character) {
-            return Escapes.isControl(character) || Character.isSurrogate((char) character)
+            return asciiOnly || Escapes.isControl(character) || Character.isSurrogate((char) character)
                     ? new SerializedString("\\u" + HexFormat.of().toHexDigits((char) character))
                     : null;
         }

@@ -18,6 +18,7 @@ class JsonWriterTest {
 
     @Test
     void escapingDependsOnTheStyle() {
+        assertEquals("\"\\u001b\"", JsonWriter.text("\u001b", Style.COMPACT));
         String value = "\"\n\u007fé\ud83d";
         assertEquals("\"\\\"\\n\\u007fé\\ud83d\"", JsonWriter.text(value, Style.INDENTED));
         assertEquals("\"\\\"\\n\\u007fé\\ud83d\"", JsonWriter.text(value, Style.COMPACT));
