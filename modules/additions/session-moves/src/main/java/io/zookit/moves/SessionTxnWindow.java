@@ -1,5 +1,6 @@
 package io.zookit.moves;
 
+import io.zookit.model.Zxid;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -106,17 +107,8 @@ final class SessionTxnWindow<T> {
     private List<Entry<T>> entriesAfter(long sessionId, long zxid) {
         Entries<T> entries = sessions.get(sessionId);
         List<Entry<T>> queue = entries == null ? List.of() : entries.queue;
-        int low = 0;
-        int high = queue.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (queue.get(middle).zxid() <= zxid) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return queue.subList(low, queue.size());
+        int first = Zxid.countUpTo(zxid, queue.size(), index -> queue.get(index).zxid());
+        return queue.subList(first, queue.size());
     }
 
     /** Returns the estimated heap in use. */

@@ -17,14 +17,17 @@ public final class AclText {
      * such permissions become a decimal number.
      */
     public static String format(Acl entry) {
-        StringBuilder text =
-                new StringBuilder(entry.id().scheme() + ":" + entry.id().id() + ":");
-        if ((entry.permissions() & ~Permissions.ALL) != 0) {
-            return text.append(entry.permissions()).toString();
-        }
+        int permissions = entry.permissions();
+        return entry.id().scheme() + ":" + entry.id().id() + ":"
+                + ((permissions & ~Permissions.ALL) == 0 ? letters(permissions) : String.valueOf(permissions));
+    }
+
+    /** Returns the letters of the standard permissions, in the order {@code cdrwa}. */
+    public static String letters(int permissions) {
+        StringBuilder text = new StringBuilder();
         for (int i = 0; i < PERMISSION_LETTERS.length(); i++) {
             char letter = PERMISSION_LETTERS.charAt(i);
-            if ((entry.permissions() & 1 << PERMISSION_BITS.indexOf(letter)) != 0) {
+            if ((permissions & 1 << PERMISSION_BITS.indexOf(letter)) != 0) {
                 text.append(letter);
             }
         }

@@ -45,4 +45,14 @@ public enum ErrorCode {
     public int code() {
         return code;
     }
+
+    /** Returns the error with a number, or {@link #SYSTEM_ERROR} if the number is unknown. */
+    public static ErrorCode ofCode(int code) {
+        for (ErrorCode error : values()) {
+            if (error.code() == code) {
+                return error;
+            }
+        }
+        return SYSTEM_ERROR;
+    }
 }

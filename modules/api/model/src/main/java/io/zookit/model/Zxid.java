@@ -1,5 +1,7 @@
 package io.zookit.model;
 
+import java.util.function.IntToLongFunction;
+
 /**
  * Operations on zxids. A zxid is a {@code long} with the epoch of the issuing leader in the high 32 bits and a counter
  * in the low 32 bits. It has no wrapper type because every znode and log record holds several zxids.
@@ -42,5 +44,24 @@ public final class Zxid {
     /** Formats a zxid as {@code 0x} followed by lowercase hexadecimal digits. */
     public static String text(long zxid) {
         return "0x" + Long.toHexString(zxid);
+    }
+
+    /**
+     * Returns how many of some ascending zxids are at most the given one, which is the index of the first that is greater.
+     *
+     * @param zxids returns the zxid at an index below {@code size}
+     */
+    public static int countUpTo(long zxid, int size, IntToLongFunction zxids) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (zxids.applyAsLong(middle) <= zxid) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 }

@@ -4,6 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -134,26 +135,7 @@ final class Call<T> {
     }
 
     private boolean isRead() {
-        return isRead(operation);
-    }
-
-    static boolean isRead(OpCode operation) {
-        return switch (operation) {
-            case EXISTS,
-                    GET_DATA,
-                    GET_CHILDREN,
-                    GET_CHILDREN2,
-                    GET_ACL,
-                    SYNC,
-                    MULTI_READ,
-                    GET_EPHEMERALS,
-                    GET_ALL_CHILDREN_NUMBER,
-                    WHO_AM_I,
-                    ADD_WATCH,
-                    CHECK_WATCHES,
-                    REMOVE_WATCHES -> true;
-            default -> false;
-        };
+        return RelayConnect.isRepeatable(operation);
     }
 
     /** Decodes the response and returns the callback that completes the future. */

@@ -518,14 +518,6 @@ final class ClientSession {
      * OPERATION_TIMEOUT instead if it runs 1.4.0, or has {@code limits.refuseWithOperationTimeout} set.
      */
     static ErrorCode codeOf(int number) {
-        if (number == ErrorCode.OPERATION_TIMEOUT.code()) {
-            return ErrorCode.API_ERROR;
-        }
-        for (ErrorCode code : ErrorCode.values()) {
-            if (code.code() == number) {
-                return code;
-            }
-        }
-        return ErrorCode.SYSTEM_ERROR;
+        return number == ErrorCode.OPERATION_TIMEOUT.code() ? ErrorCode.API_ERROR : ErrorCode.ofCode(number);
     }
 }

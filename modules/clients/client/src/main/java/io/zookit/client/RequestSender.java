@@ -4,6 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ControlRequest;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RequestEncoder;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,7 @@ final class RequestSender implements StreamCalls.SessionThreads {
     }
 
     <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
-        ResponseFuture<T> response = newFuture(Call.isRead(operation));
+        ResponseFuture<T> response = newFuture(RelayConnect.isRepeatable(operation));
         Call<T> call = new Call<>(operation, path, body, decoder, response, bytesLimit);
         call.chroot = servers.chroot();
         call.direct = delivery != Delivery.QUEUED;

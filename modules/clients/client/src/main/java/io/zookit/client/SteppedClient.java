@@ -191,11 +191,6 @@ public final class SteppedClient {
         return session.state();
     }
 
-    /** Like {@link Client#isSessionCertain}. */
-    public boolean isSessionCertain(long nowMillis) {
-        return session.isCertain(nowMillis);
-    }
-
     private void deliver() {
         if (delivering) {
             return;

@@ -7,12 +7,10 @@ import io.zookit.config.keys.StorageKey;
 import io.zookit.config.keys.SwitchWords;
 import io.zookit.config.keys.ValueForm;
 import io.zookit.config.keys.ValueText;
-import java.util.Locale;
+import io.zookit.wire.DurationText;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The effective value of an entry, interpreted by the rules that Apache ZooKeeper applies to its key.
@@ -113,21 +111,10 @@ record EffectiveValue(String text, Optional<Problem> problem) {
      * interval shorter than an hour does not become 0.
      */
     private static OptionalLong hoursRoundedUp(String text) {
-        Matcher interval = Pattern.compile("(-?[0-9]{1,10})(ms|s|m|h|d)").matcher(text.toLowerCase(Locale.ROOT));
-        if (!interval.matches()) {
-            return OptionalLong.empty();
-        }
-        TimeUnit unit =
-                switch (interval.group(2)) {
-                    case "ms" -> TimeUnit.MILLISECONDS;
-                    case "s" -> TimeUnit.SECONDS;
-                    case "m" -> TimeUnit.MINUTES;
-                    case "h" -> TimeUnit.HOURS;
-                    default -> TimeUnit.DAYS;
-                };
-        // Ceiling division.
-        return OptionalLong.of(
-                -Math.floorDiv(-unit.toMillis(Long.parseLong(interval.group(1))), TimeUnit.HOURS.toMillis(1)));
+        long sign = text.startsWith("-") ? -1 : 1;
+        return DurationText.millis(sign < 0 ? text.substring(1) : text).stream()
+                .mapToLong(millis -> -Math.floorDiv(-sign * millis, TimeUnit.HOURS.toMillis(1)))
+                .findFirst();
     }
 
     private static EffectiveValue ofDefault(Key key, ConfigEntry entry, String expected) {

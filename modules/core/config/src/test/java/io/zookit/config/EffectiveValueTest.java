@@ -145,13 +145,13 @@ class EffectiveValueTest {
 
     @Test
     void aPurgeIntervalMayHaveAUnit() {
-        Map.of("1ms", 1, "30s", 1, "60m", 1, "61M", 2, "12h", 12, "2d", 48, "0s", 0, "-5m", 0)
+        Map.of("1ms", 1, "30s", 1, "60m", 1, "61M", 2, "12h", 12, "2d", 48, "0s", 0, "-5m", 0, "1.5 h", 2)
                 .forEach((text, hours) -> {
                     Config config = parse("autopurge.purgeInterval=" + text);
                     assertEquals(List.of(), Problem.errorsOf(config.problems()), text);
                     assertEquals(hours, config.autopurgePurgeIntervalHours(), text);
                 });
-        for (String invalid : List.of("m", "1w", "1.5h", "1 h", "9999999999d")) {
+        for (String invalid : List.of("m", "1y", "--1h", "9999999999d")) {
             assertEquals(
                     1,
                     Problem.errorsOf(parse("autopurge.purgeInterval=" + invalid).problems())

@@ -48,7 +48,6 @@ public final class Recovery<S extends RecoveredSessions> {
     private long firstComparableZxid;
 
     private boolean fromBlocks;
-    private boolean snapshotHasDigest;
 
     /**
      * Prepares a recovery.
@@ -164,11 +163,6 @@ public final class Recovery<S extends RecoveredSessions> {
         }
     }
 
-    /** Returns whether the loaded snapshot has recorded a digest. */
-    public boolean snapshotHasDigest() {
-        return snapshotHasDigest;
-    }
-
     private Recovered<S> recover(
             @Nullable SnapshotLoad preloaded, long lastZxid, SnapshotDigestCheck digestCheck, long startMillis) {
         listener.begins();
@@ -219,7 +213,6 @@ public final class Recovery<S extends RecoveredSessions> {
         progress.snapshot(zxid);
         SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid, digestCheck);
         fromBlocks = load.fromBlocks();
-        snapshotHasDigest = load.hasDigest();
         firstComparableZxid = load.exactFrom();
         digests.restart(load.isComparable(), 0);
         digestCheck.accepted().ifPresent(mismatch -> {

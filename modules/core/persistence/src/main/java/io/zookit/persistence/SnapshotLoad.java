@@ -107,10 +107,6 @@ final class SnapshotLoad implements SnapshotSink, BlockContent, AutoCloseable {
         return fromBlocks;
     }
 
-    boolean hasDigest() {
-        return digest != null;
-    }
-
     /** Returns the zxid from which a fuzzy snapshot and the log give the exact state, or 0. */
     long exactFrom() {
         return exactFrom;

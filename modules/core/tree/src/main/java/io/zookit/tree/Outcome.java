@@ -55,7 +55,7 @@ public record Outcome(
     }
 
     static Outcome rejected(Txn.Rejected rejected) {
-        return rejected(errorOf(rejected.code()));
+        return rejected(ErrorCode.ofCode(rejected.code()));
     }
 
     /**
@@ -75,15 +75,5 @@ public record Outcome(
             }
         }
         return new Outcome(OpCode.MULTI, ErrorCode.OK, null, null, List.copyOf(parts));
-    }
-
-    /** Converts a logged error number. Unknown numbers, from old or Apache ZooKeeper logs, map to SYSTEM_ERROR. */
-    private static ErrorCode errorOf(int code) {
-        for (ErrorCode error : ErrorCode.values()) {
-            if (error.code() == code) {
-                return error;
-            }
-        }
-        return ErrorCode.SYSTEM_ERROR;
     }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * All watches of a server, indexed both by watcher and by path.
@@ -381,33 +380,16 @@ public final class WatchTable<W> {
         List<W> result = new ArrayList<>();
         WatchedPath<W> watched = paths.find(path);
         if (watched != null) {
-            forEach(watched, (unused, watcher) -> result.add(watcher));
-        }
-        return result;
-    }
-
-    /**
-     * Visits each pair of path and watcher once, grouped by path, with the paths in no particular order. Intended for
-     * reports; takes time proportional to the size of the table.
-     */
-    public void forEach(BiConsumer<String, W> consumer) {
-        for (int slot = 0; slot < paths.all().slotCount(); slot++) {
-            WatchedPath<W> watched = paths.all().at(slot);
-            if (watched != null) {
-                forEach(watched, consumer);
-            }
-        }
-    }
-
-    private void forEach(WatchedPath<W> watched, BiConsumer<String, W> consumer) {
-        for (WatchMode mode : WatchMode.values()) {
-            Watchers<W> modeWatchers = watched.watchers(mode);
-            for (int slot = 0; modeWatchers != null && slot < modeWatchers.slotCount(); slot++) {
-                WatcherEntry<W> entry = modeWatchers.at(slot);
-                if (entry != null && watched.firstMode(entry) == mode) {
-                    consumer.accept(watched.path, entry.watcher);
+            for (WatchMode mode : WatchMode.values()) {
+                Watchers<W> modeWatchers = watched.watchers(mode);
+                for (int slot = 0; modeWatchers != null && slot < modeWatchers.slotCount(); slot++) {
+                    WatcherEntry<W> entry = modeWatchers.at(slot);
+                    if (entry != null && watched.firstMode(entry) == mode) {
+                        result.add(entry.watcher);
+                    }
                 }
             }
         }
+        return result;
     }
 }

@@ -98,7 +98,9 @@ class WatchTableModelTest {
 
     private void checkCounts(String watcher, String context) {
         Set<String> pairs = new TreeSet<>();
-        table.forEach((path, each) -> assertEquals(true, pairs.add(path + " " + each), context));
+        for (String path : table.paths()) {
+            table.watchers(path).forEach(each -> assertEquals(true, pairs.add(path + " " + each), context));
+        }
         assertEquals(model.pairs(), pairs, context);
         assertEquals(model.watchCount(watcher), table.watchCount(watcher), context);
         assertEquals(pairs.stream().map(pair -> pair.split(" ")[0]).distinct().count(), table.pathCount(), context);

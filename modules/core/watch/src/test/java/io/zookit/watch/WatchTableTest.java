@@ -243,7 +243,7 @@ class WatchTableTest {
         assertEquals(3334, dataChanged("/crowd").size());
         assertEquals(3334, deleted("/crowd", "/").size());
         List<String> rest = new ArrayList<>();
-        table.forEach((path, watcher) -> rest.add(watcher));
+        table.paths().forEach(path -> rest.addAll(table.watchers(path)));
         rest.forEach(table::removeAll);
         assertEmpty();
     }
@@ -274,7 +274,9 @@ class WatchTableTest {
         table.addData("/a", "v");
         table.addChild("/b", "v");
         Set<String> pairs = new HashSet<>();
-        table.forEach((path, watcher) -> assertTrue(pairs.add(path + " " + watcher)));
+        for (String path : table.paths()) {
+            table.watchers(path).forEach(watcher -> assertTrue(pairs.add(path + " " + watcher)));
+        }
         assertEquals(Set.of("/a w", "/a v", "/b v"), pairs);
     }
 

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class JsonWriter {
     private static final long JAVASCRIPT_INTEGER_MAX = 1L << 53;
     private static final char DELETE = 0x7f;
-    private static final JsonFactory JACKSON = JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
+    private static final JsonFactory JACKSON =
+            JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
 
     /** The layout and escaping of the output. */
     public enum Style {
@@ -96,7 +97,8 @@ public final class JsonWriter {
         ControlEscapes(boolean asciiOnly) {
             this.asciiOnly = asciiOnly;
             // Jackson's own escapes have uppercase digits, and its option for lowercase would require version 2.14.
-            Arrays.setAll(ascii, each -> each == DELETE || ascii[each] == ESCAPE_STANDARD ? ESCAPE_CUSTOM : ascii[each]);
+            Arrays.setAll(
+                    ascii, each -> each == DELETE || ascii[each] == ESCAPE_STANDARD ? ESCAPE_CUSTOM : ascii[each]);
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.zookit.subtree;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
-import java.util.Arrays;
 
 /**
  * A response to a {@link ZnodeRequest}.
@@ -23,7 +22,7 @@ public record Response(int error, long zxid, ResponseBytes bytes) {
 
     /** Returns the error of the header. */
     public ErrorCode code() {
-        return codeOf(error);
+        return ErrorCode.ofCode(error);
     }
 
     /** Reads the response to a multi, and returns the error of the operation that aborted it, or {@code OK}. */
@@ -35,13 +34,6 @@ public record Response(int error, long zxid, ResponseBytes bytes) {
             body.readInt();
             first = body.readInt();
         }
-        return codeOf(first);
-    }
-
-    private static ErrorCode codeOf(int error) {
-        return Arrays.stream(ErrorCode.values())
-                .filter(code -> code.code() == error)
-                .findFirst()
-                .orElse(ErrorCode.SYSTEM_ERROR);
+        return ErrorCode.ofCode(first);
     }
 }

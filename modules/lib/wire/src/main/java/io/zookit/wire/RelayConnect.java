@@ -96,7 +96,7 @@ public record RelayConnect(
         return CXID_MARK | (xid & CXID_MASK);
     }
 
-    /** Returns whether a member can serve a read with the state before a later write. */
+    /** Returns whether a request changes no znode, so that a client can send it again, and a member can serve it with an earlier state. */
     public static boolean isRepeatable(OpCode read) {
         return switch (read) {
             case EXISTS,

@@ -5,6 +5,7 @@ import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.subtree.ClientZnodeSession;
 import io.zookit.export.SubtreeEntry;
+import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
@@ -165,7 +166,9 @@ final class ClusterSubtree implements Subtree {
                 boolean isSystemZnode = top.equals(ZnodePath.ROOT)
                         && (node.path().equals(ZnodePath.ZOOKEEPER)
                                 || node.path().startsWith(ZnodePath.ZOOKEEPER + "/"));
-                if (!isSystemZnode && node.stat() != null && !TextFormats.isEphemeral(node.stat())) {
+                if (!isSystemZnode
+                        && node.stat() != null
+                        && !EphemeralOwner.isSession(node.stat().ephemeralOwner())) {
                     nextStat = node.stat();
                     next = new SubtreeEntry(
                             SubtreeEntry.relativize(top, node.path()),

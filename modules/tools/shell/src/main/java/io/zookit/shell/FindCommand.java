@@ -1,6 +1,8 @@
 package io.zookit.shell;
 
+import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
+import io.zookit.subtree.Wildcards;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,7 +38,7 @@ final class FindCommand extends ExtendedCommand {
                 shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
-            boolean nameMatches = name == null || matches(name, node.name());
+            boolean nameMatches = name == null || Wildcards.matches(name, node.name());
             if (nameMatches && matchesStat(node.stat())) {
                 shell.out().println(json ? Json.text(node.path()) : node.path());
             }
@@ -48,34 +50,6 @@ final class FindCommand extends ExtendedCommand {
         if (stat == null) {
             return !ephemeral && larger < 0;
         }
-        return (!ephemeral || TextFormats.isEphemeral(stat)) && stat.dataLength() > larger;
-    }
-
-    /** Matches a name against a pattern with {@code *} and {@code ?}. It backtracks only to the last star, so the time is at most the product of the lengths. */
-    static boolean matches(String pattern, String name) {
-        int[] wanted = pattern.codePoints().toArray();
-        int[] text = name.codePoints().toArray();
-        int inPattern = 0;
-        int inText = 0;
-        int star = -1;
-        int starEnd = 0;
-        while (inText < text.length) {
-            if (inPattern < wanted.length && wanted[inPattern] == '*') {
-                star = inPattern++;
-                starEnd = inText;
-            } else if (inPattern < wanted.length && (wanted[inPattern] == '?' || wanted[inPattern] == text[inText])) {
-                inPattern++;
-                inText++;
-            } else if (star >= 0) {
-                inPattern = star + 1;
-                inText = ++starEnd;
-            } else {
-                return false;
-            }
-        }
-        while (inPattern < wanted.length && wanted[inPattern] == '*') {
-            inPattern++;
-        }
-        return inPattern == wanted.length;
+        return (!ephemeral || EphemeralOwner.isSession(stat.ephemeralOwner())) && stat.dataLength() > larger;
     }
 }

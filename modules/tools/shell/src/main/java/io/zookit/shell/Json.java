@@ -2,6 +2,7 @@ package io.zookit.shell;
 
 import io.zookit.json.JsonWriter;
 import io.zookit.model.Acl;
+import io.zookit.model.AclText;
 import io.zookit.model.Stat;
 import io.zookit.model.Utf8;
 import java.util.Base64;
@@ -56,7 +57,7 @@ final class Json {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("scheme", entry.id().scheme());
         fields.put("id", entry.id().id());
-        fields.put("permissions", TextFormats.letters(entry));
+        fields.put("permissions", AclText.letters(entry.permissions()));
         return fields;
     }
 }

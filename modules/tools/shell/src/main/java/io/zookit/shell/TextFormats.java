@@ -1,9 +1,8 @@
 package io.zookit.shell;
 
 import io.zookit.model.Acl;
+import io.zookit.model.AclText;
 import io.zookit.model.Escapes;
-import io.zookit.model.Id;
-import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,19 +20,12 @@ import java.util.regex.Pattern;
  * and writes raw data.
  */
 final class TextFormats {
-    private static final String PERMISSION_LETTERS = "cdrwa";
-    private static final int[] PERMISSION_BITS = {
-        Permissions.CREATE, Permissions.DELETE, Permissions.READ, Permissions.WRITE, Permissions.ADMIN
-    };
-
     /**
      * Matches the scheme that starts an ACL entry. Leading spaces match too, so that an entry after a comma and a space
      * is rejected as malformed instead of becoming part of the preceding x509 subject.
      */
     private static final Pattern SCHEME = Pattern.compile("\\s*[\\w.-]+:");
 
-    private static final long TTL_MARK = 0xff;
-    private static final int TTL_SHIFT = 56;
     /** The file name that means standard input or output. */
     private static final String STANDARD = "-";
 
@@ -57,26 +49,8 @@ final class TextFormats {
     /** Prints an ACL entry as {@code 'scheme,'id: letters}, on two lines. */
     static void print(Acl entry, PrintStream out) {
         out.println(
-                "'" + Escapes.controls(entry.id().scheme() + ",'" + entry.id().id()) + "\n: " + letters(entry));
-    }
-
-    /** Returns the permissions of an entry, one letter each. */
-    static String letters(Acl entry) {
-        StringBuilder letters = new StringBuilder();
-        for (int i = 0; i < PERMISSION_BITS.length; i++) {
-            if ((entry.permissions() & PERMISSION_BITS[i]) != 0) {
-                letters.append(PERMISSION_LETTERS.charAt(i));
-            }
-        }
-        return letters.toString();
-    }
-
-    /**
-     * Returns whether a session owns a znode. Container and TTL znodes use the ephemeralOwner field for special values.
-     */
-    static boolean isEphemeral(Stat stat) {
-        long owner = stat.ephemeralOwner();
-        return owner != 0 && owner != Long.MIN_VALUE && owner >>> TTL_SHIFT != TTL_MARK;
+                "'" + Escapes.controls(entry.id().scheme() + ",'" + entry.id().id()) + "\n: "
+                        + AclText.letters(entry.permissions()));
     }
 
     /** Reads all bytes of a file, or of standard input for {@code -}. */
@@ -108,7 +82,11 @@ final class TextFormats {
             if (part.indexOf(':') == part.lastIndexOf(':')) {
                 throw CommandException.failed(part + " does not have the form scheme:id:perm\nAcl is not valid : null");
             }
-            entries.add(entry(part));
+            String unknown = part.substring(part.lastIndexOf(':') + 1).replaceAll("[cdrwa]", "");
+            if (!unknown.isEmpty()) {
+                throw CommandException.failed("Unknown perm type: " + unknown.charAt(0) + " (expected one of cdrwa)");
+            }
+            entries.add(AclText.parse(part));
         }
         return entries;
     }
@@ -133,35 +111,5 @@ final class TextFormats {
         }
         entries.add(text.substring(start));
         return entries;
-    }
-
-    /**
-     * Parses an entry of the form {@code scheme:id:permissions}.
-     *
-     * @throws IllegalArgumentException if it is malformed
-     */
-    static Acl entry(String text) {
-        int first = text.indexOf(':');
-        int last = text.lastIndexOf(':');
-        if (first == last) {
-            throw new IllegalArgumentException(text);
-        }
-        return new Acl(
-                permissions(text.substring(last + 1)),
-                new Id(text.substring(0, first), text.substring(first + 1, last)));
-    }
-
-    private static int permissions(String letters) {
-        int permissions = 0;
-        for (int i = 0; i < letters.length(); i++) {
-            char letter = letters.charAt(i);
-            int bit = PERMISSION_LETTERS.indexOf(letter);
-            if (bit < 0) {
-                throw CommandException.failed(
-                        "Unknown perm type: " + letter + " (expected one of " + PERMISSION_LETTERS + ")");
-            }
-            permissions |= PERMISSION_BITS[bit];
-        }
-        return permissions;
     }
 }

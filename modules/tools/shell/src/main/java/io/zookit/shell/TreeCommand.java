@@ -1,5 +1,6 @@
 package io.zookit.shell;
 
+import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class TreeCommand extends ExtendedCommand {
         Stat stat = node.stat();
         if (withStat && stat != null) {
             line.append("  [version ").append(stat.version()).append(", ").append(stat.dataLength());
-            line.append(TextFormats.isEphemeral(stat) ? " bytes, ephemeral]" : " bytes]");
+            line.append(EphemeralOwner.isSession(stat.ephemeralOwner()) ? " bytes, ephemeral]" : " bytes]");
         }
         return line.toString();
     }

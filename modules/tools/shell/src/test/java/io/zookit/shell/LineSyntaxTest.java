@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Acl;
+import io.zookit.model.AclText;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import java.io.ByteArrayOutputStream;
@@ -96,7 +97,8 @@ class LineSyntaxTest {
         assertEquals(
                 entries,
                 acl.stream()
-                        .map(entry -> entry.id().scheme() + ":" + entry.id().id() + ":" + TextFormats.letters(entry))
+                        .map(entry -> entry.id().scheme() + ":" + entry.id().id() + ":"
+                                + AclText.letters(entry.permissions()))
                         .toList());
         for (String wrong : List.of("x509:CN=a,world:anyone:r", "x509:CN=a:r,junk", "world:anyone:r,O=b:r")) {
             assertThrows(CommandException.class, () -> TextFormats.accessList(wrong), wrong);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.subtree.Wildcards;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,11 @@ class PathsTest {
 
     @Test
     void patternsHaveOnlyTwoWildcards() {
-        assertTrue(FindCommand.matches("a*.?", "abc.d"));
-        assertTrue(!FindCommand.matches("a.c", "abc"));
-        assertTrue(FindCommand.matches("*ab**", "aab"));
-        assertTrue(!FindCommand.matches("*a?", "aba"));
-        assertTrue(!FindCommand.matches("*a".repeat(30) + "*b", "a".repeat(2000)));
+        assertTrue(Wildcards.matches("a*.?", "abc.d"));
+        assertTrue(!Wildcards.matches("a.c", "abc"));
+        assertTrue(Wildcards.matches("*ab**", "aab"));
+        assertTrue(!Wildcards.matches("*a?", "aba"));
+        assertTrue(!Wildcards.matches("*a".repeat(30) + "*b", "a".repeat(2000)));
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class JwtSchemeProvider implements AuthSchemeProvider {
                 new Setting("caFile", null, "A PEM file with the CAs for the URL, instead of those of the JDK."),
                 new Setting("bearerFile", null, "A file with a bearer token to send to the URL."),
                 new Setting("refreshSeconds", "60", "The interval at which the keys are read again."),
-                new Setting("fetchTimeoutMillis", "2000", "The timeout for reading the keys from the URL, up to 60000."),
+                new Setting(
+                        "fetchTimeoutMillis", "2000", "The timeout for reading the keys from the URL, up to 60000."),
                 new Setting(
                         "algorithms",
                         ALGORITHMS,

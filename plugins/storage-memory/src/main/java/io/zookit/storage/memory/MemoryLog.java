@@ -98,17 +98,7 @@ final class MemoryLog implements TransactionLog {
 
     /** Returns the number of entries whose zxid is less than or equal to the given one. */
     private int indexAfter(long zxid) {
-        int low = 0;
-        int high = entries.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (entries.get(middle).zxid() <= zxid) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Zxid.countUpTo(zxid, entries.size(), index -> entries.get(index).zxid());
     }
 
     /** Iterates over the log. Its position is a zxid, not an index, so the log may be modified concurrently. */

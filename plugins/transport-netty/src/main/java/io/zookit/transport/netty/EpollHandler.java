@@ -13,7 +13,7 @@ import io.netty.util.concurrent.ThreadAwareExecutor;
 /**
  * Wraps Netty's epoll handler so that a descriptor stays registered while it has no read or write interest.
  *
- * <p>Netty 4.2.18 removes such a descriptor from the epoll set and cannot add it again. A half-closed connection with
+ * <p>Netty 4.2.22 removes such a descriptor from the epoll set and cannot add it again. A half-closed connection with
  * reading paused would then fail as soon as a write has to wait. This class registers the descriptor with no events
  * instead, edge-triggered so that an error is reported only once.
  */

@@ -12,62 +12,22 @@ public enum SwitchWords {
      * The syntax of Zookit's own keys: {@code true}, {@code yes} or {@code on}, and {@code false}, {@code no} or
      * {@code off}.
      */
-    OWN("true", "false", true) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return ValueText.flag(text);
-        }
-
-        @Override
-        public boolean has(String text) {
-            return ValueText.flag(text).isPresent();
-        }
-    },
+    OWN("true", "false", true),
     /**
      * Accepts {@code true} and {@code false}. Apache ZooKeeper fails to start with any other value, but Zookit also
      * accepts the values of {@link #OWN}.
      */
-    TRUE_OR_FALSE("true", "false", true) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return ValueText.flag(text);
-        }
-    },
+    TRUE_OR_FALSE("true", "false", true),
     /** Only {@code true}, in any case, enables the setting. Any other value disables it. */
-    ON_BY_TRUE("true", "false", true) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return Optional.of(text.equalsIgnoreCase("true"));
-        }
-    },
+    ON_BY_TRUE("true", "false", true),
     /** Only lowercase {@code true} enables the setting. Any other value disables it. */
-    ON_BY_SMALL_TRUE("true", "false", false) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return Optional.of(text.equals("true"));
-        }
-    },
+    ON_BY_SMALL_TRUE("true", "false", false),
     /** Only lowercase {@code false} disables the setting. Any other value enables it. */
-    OFF_BY_SMALL_FALSE("true", "false", false) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return Optional.of(!text.equals("false"));
-        }
-    },
+    OFF_BY_SMALL_FALSE("true", "false", false),
     /** Only lowercase {@code yes} enables the setting. Any other value disables it. */
-    ON_BY_YES("yes", "no", false) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return Optional.of(text.equals("yes"));
-        }
-    },
+    ON_BY_YES("yes", "no", false),
     /** Only lowercase {@code no} disables the setting. Any other value enables it. */
-    OFF_BY_NO("yes", "no", false) {
-        @Override
-        public Optional<Boolean> meaningOf(String text) {
-            return Optional.of(!text.equals("no"));
-        }
-    };
+    OFF_BY_NO("yes", "no", false);
 
     private final String on;
     private final String off;
@@ -80,10 +40,20 @@ public enum SwitchWords {
     }
 
     /** Returns the boolean value of a text, or empty if the text must fail startup. */
-    public abstract Optional<Boolean> meaningOf(String text);
+    public Optional<Boolean> meaningOf(String text) {
+        return switch (this) {
+            case OWN, TRUE_OR_FALSE -> ValueText.flag(text);
+            case ON_BY_TRUE -> Optional.of(text.equalsIgnoreCase(on));
+            case ON_BY_SMALL_TRUE, ON_BY_YES -> Optional.of(text.equals(on));
+            case OFF_BY_SMALL_FALSE, OFF_BY_NO -> Optional.of(!text.equals(off));
+        };
+    }
 
     /** Returns whether a text is one of the recognized boolean values. */
     public boolean has(String text) {
+        if (this == OWN) {
+            return meaningOf(text).isPresent();
+        }
         return anyCase ? text.equalsIgnoreCase(on) || text.equalsIgnoreCase(off) : text.equals(on) || text.equals(off);
     }
 

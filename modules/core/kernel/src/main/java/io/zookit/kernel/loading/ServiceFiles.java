@@ -1,13 +1,11 @@
 package io.zookit.kernel.loading;
 
-import java.io.BufferedReader;
+import io.zookit.model.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.lang.module.ModuleDescriptor.Provides;
 import java.lang.module.ModuleReader;
 import java.lang.module.ModuleReference;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,17 +55,12 @@ public final class ServiceFiles {
     private static Set<String> listed(ModuleReader reader, String service) throws IOException {
         Set<String> listed = new TreeSet<>();
         Optional<InputStream> file = reader.open(DIRECTORY + service);
-        if (file.isEmpty()) {
-            return listed;
+        if (file.isPresent()) {
+            TextFiles.read(file.get())
+                    .lines()
+                    .forEach(line -> listed.add(line.replaceFirst("#.*", "").trim()));
         }
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(file.get(), StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                String provider = line.replaceFirst("#.*", "").trim();
-                if (!provider.isEmpty()) {
-                    listed.add(provider);
-                }
-            }
-        }
+        listed.remove("");
         return listed;
     }
 }

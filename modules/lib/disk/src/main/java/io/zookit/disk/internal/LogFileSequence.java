@@ -3,6 +3,7 @@ package io.zookit.disk.internal;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
@@ -49,17 +50,7 @@ public record LogFileSequence<F extends LogFiles.Metadata>(
 
     /** Returns the number of files that start at or before a zxid. */
     private int countUpTo(List<F> all, long zxid) {
-        int low = 0;
-        int high = all.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (all.get(middle).firstZxid() <= zxid) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Zxid.countUpTo(zxid, all.size(), index -> all.get(index).firstZxid());
     }
 
     /** Drops a missing file if a purge explains it, and otherwise throws a {@link CorruptStorageException}. */

@@ -1,6 +1,7 @@
 package io.zookit.zab.storage;
 
 import io.zookit.model.Check;
+import io.zookit.model.Zxid;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -52,17 +53,7 @@ public final class RecentLog {
 
     /** Returns the index of the first transaction after a zxid, or {@link #size} if there is none. */
     public int indexAfter(long zxid) {
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (zxid(middle) <= zxid) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Zxid.countUpTo(zxid, size, this::zxid);
     }
 
     void add(long zxid, byte[] record) {

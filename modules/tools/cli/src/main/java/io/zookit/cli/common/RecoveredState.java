@@ -179,10 +179,6 @@ public final class RecoveredState {
         return findings.differs;
     }
 
-    public boolean snapshotHasDigest() {
-        return recovery.snapshotHasDigest();
-    }
-
     /** Returns the number of transactions replayed from the log. */
     public long replayed() {
         return recovered.replayed();
