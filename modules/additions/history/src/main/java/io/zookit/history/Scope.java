@@ -40,8 +40,6 @@ record Scope(String path, boolean recursive, boolean withAncestors) {
     }
 
     static boolean isBelow(String path, String ancestor) {
-        return path.length() > ancestor.length()
-                && path.startsWith(ancestor)
-                && (ancestor.length() == 1 || path.charAt(ancestor.length()) == '/');
+        return path.length() > ancestor.length() && ZnodePath.isWithin(path, ancestor);
     }
 }

@@ -88,4 +88,10 @@ public final class ZnodePath {
     public static boolean isReserved(String path) {
         return path.equals(ROOT) || path.equals(ZOOKEEPER) || path.equals(QUOTA) || path.equals(CONFIG);
     }
+
+    /** Returns whether a path is the top of a subtree or one of its descendants. */
+    public static boolean isWithin(String path, String top) {
+        return path.startsWith(top)
+                && (path.length() == top.length() || top.length() == 1 || path.charAt(top.length()) == '/');
+    }
 }

@@ -12,7 +12,6 @@ import io.zookit.tree.PendingTree;
 import io.zookit.tree.PendingZnode;
 import io.zookit.tree.Znode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -169,11 +168,8 @@ final class ExpansionView implements WriteView {
 
     private ErrorCode change(Txn txn, String path, long otherBytes) {
         work.spend(1, path.length());
-        if (txn instanceof Txn.Rejected) {
-            return Arrays.stream(ErrorCode.values())
-                    .filter(code -> Rejection.isOf(code, txn))
-                    .findFirst()
-                    .orElseThrow();
+        if (txn instanceof Txn.Rejected rejected) {
+            return ErrorCode.ofCode(rejected.code());
         }
         long total = bytes + ExtensionWork.encodedLength(path) + otherBytes;
         if (total > bytesMax) {

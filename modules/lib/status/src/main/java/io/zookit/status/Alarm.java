@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * A resource of a member that is exhausted or nearly so, a plugin that is not ready, a failing purge or save, or settings that differ. A member reports its alarms even if it withholds the figures
- * behind them. Earlier builds report only the figures.
+ * behind them.
  */
 enum Alarm {
     DISK_FULL,

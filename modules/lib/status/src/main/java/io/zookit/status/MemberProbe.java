@@ -6,7 +6,6 @@ import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Queries the status of one server. The first command is {@code srvr}, which every server allows and whose response
@@ -45,7 +44,7 @@ final class MemberProbe {
         Optional<MemberStatus> extended = version == null || srvr.isZookit()
                 ? MemberStatus.parse(tryCommand(server, MemberStatus.COMMAND))
                 : Optional.empty();
-        MemberStatus report = extended.isPresent() ? markWithheld(extended.get()) : standard(server, srvr);
+        MemberStatus report = extended.isPresent() ? extended.get() : standard(server, srvr);
         return Observation.of(server, withIdentity(server, report), null);
     }
 
@@ -68,18 +67,6 @@ final class MemberProbe {
         return lookup.relayed(id)
                 .map(report -> Observation.of(address, report, detail).withFault(seen.certificateFault()))
                 .orElse(seen);
-    }
-
-    /** Marks the report of an earlier build that withholds its figures, and has no alarms to replace them. */
-    private static MemberStatus markWithheld(MemberStatus report) {
-        boolean known = report.config().isPresent()
-                || Stream.of(Field.ALARMS, Field.DISK_HEADROOM_BYTES, Field.HEAP_LIMIT_BYTES)
-                        .anyMatch(report::has);
-        return known
-                ? report
-                : report.toBuilder()
-                        .set(Field.ALARMS_UNKNOWN, "Upgrade it, or add memb to its 4lw.commands.whitelist.")
-                        .build();
     }
 
     private String rejectionReason(SrvrResponse response) {

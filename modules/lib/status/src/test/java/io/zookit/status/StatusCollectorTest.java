@@ -527,8 +527,6 @@ class StatusCollectorTest {
         assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
 
         addHealthyEnsemble();
-        addZookit("zk3:2181", restricted(3, "follower"));
-        assertEquals(Health.UNKNOWN, collect("zk1").health());
         addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
         assertProblems(collect("zk1"), "Server 3 reports the alarm newer.");
         addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));

@@ -87,16 +87,7 @@ public final class ServerTls {
     }
 
     /**
-     * Reads the settings and loads the files for the client port.
-     *
-     * @throws io.zookit.spi.SettingException if a setting or file is unusable; the message names it and the problem
-     */
-    public static ServerTls open(Settings settings, ServerClock clock) {
-        return open(settings, clock, "ssl.");
-    }
-
-    /**
-     * Like {@link #open(Settings, ServerClock)}, for a plugin that also declares {@link SharedStores#settings}.
+     * Like {@link #open(Settings, ServerClock, String)} for the client port, and for a plugin that also declares {@link SharedStores#settings}.
      *
      * @param ownHosts the hosts in this server's line, if it has one
      */

@@ -57,7 +57,8 @@ class KeyFormsTest {
             String[] keyAndValue = setting.split("=", 2);
             values.put("ssl." + keyAndValue[0], keyAndValue[1]);
         }
-        return ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), values), ServerClock.system());
+        return ServerTls.open(
+                PluginUnderTest.settings(ServerTls.settings("ssl."), values), ServerClock.system(), "ssl.");
     }
 
     private void assertServes(String... settings) throws Exception {

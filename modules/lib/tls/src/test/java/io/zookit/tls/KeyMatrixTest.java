@@ -255,7 +255,8 @@ class KeyMatrixTest {
     }
 
     private static ServerTls server(Map<String, String> given) {
-        return ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), given), ServerClock.system());
+        return ServerTls.open(
+                PluginUnderTest.settings(ServerTls.settings("ssl."), given), ServerClock.system(), "ssl.");
     }
 
     /** Runs a handshake with the same files on both sides, and returns the subjects of the chain that the server received. */

@@ -32,8 +32,8 @@ class OcspTest {
         String files = directory.toString();
         Map<String, String> values =
                 Map.of("ssl.keyStore.location", files, "ssl.trustStore.location", files, "ssl.ocsp", "true");
-        ServerTls server =
-                ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), values), ServerClock.system());
+        ServerTls server = ServerTls.open(
+                PluginUnderTest.settings(ServerTls.settings("ssl."), values), ServerClock.system(), "ssl.");
         X509Bundle unverifiable;
         try (OcspResponder responder = new OcspResponder(authority)) {
             unverifiable = responder.issue("unverifiable");
@@ -56,7 +56,7 @@ class OcspTest {
     void aSessionIsResumedWithoutRevocationChecks() throws Exception {
         X509Bundle authority = KeyFiles.authority("authority");
         KeyFiles.secret(directory, KeyFiles.issued("shared", authority), authority);
-        ServerTls server = ServerTls.open(settings(ServerTls.settings("ssl."), false), ServerClock.system());
+        ServerTls server = ServerTls.open(settings(ServerTls.settings("ssl."), false), ServerClock.system(), "ssl.");
         ClientTls client = ClientTls.open(settings(ClientTls.settings("ssl."), false), "ssl.");
         handshake(client, server).putValue("marker", "first session");
         assertEquals("first session", handshake(client, server).getValue("marker"));
@@ -69,7 +69,8 @@ class OcspTest {
         try (OcspResponder responder = new OcspResponder(authority)) {
             X509Bundle shared = responder.issue("shared");
             KeyFiles.secret(directory, shared, authority);
-            ServerTls server = ServerTls.open(settings(ServerTls.settings("ssl."), serverChecks), ServerClock.system());
+            ServerTls server =
+                    ServerTls.open(settings(ServerTls.settings("ssl."), serverChecks), ServerClock.system(), "ssl.");
             ClientTls client = ClientTls.open(settings(ClientTls.settings("ssl."), !serverChecks), "ssl.");
             handshake(client, server);
 

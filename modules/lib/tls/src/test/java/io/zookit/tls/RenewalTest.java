@@ -317,7 +317,7 @@ class RenewalTest {
 
     private ServerTls clientPort(Map<String, String> settings) {
         return ServerTls.open(
-                PluginUnderTest.settings(ServerTls.settings("ssl."), withStores(directory, settings)), clock);
+                PluginUnderTest.settings(ServerTls.settings("ssl."), withStores(directory, settings)), clock, "ssl.");
     }
 
     private static Map<String, String> withStores(Path files, Map<String, String> settings) {

@@ -17,7 +17,8 @@ class SuppliedContextTest {
     private static ServerTls server(String className) {
         return ServerTls.open(
                 PluginUnderTest.settings(ServerTls.settings("ssl."), Map.of(SuppliedContext.SETTING, className)),
-                ServerClock.system());
+                ServerClock.system(),
+                "ssl.");
     }
 
     @Test

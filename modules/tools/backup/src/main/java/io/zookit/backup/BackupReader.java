@@ -141,7 +141,7 @@ public final class BackupReader implements AutoCloseable {
             }
             SavedZnode znode = readRecord(length, withData);
             checkPath(znode.path());
-            if (!PathMapping.isWithin(znode.path(), header.top())) {
+            if (!ZnodePath.isWithin(znode.path(), header.top())) {
                 throw new WireFormatException("its path is outside " + header.top());
             }
             if (EphemeralOwner.isSession(znode.owner())) {

@@ -23,7 +23,7 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     static PathMapping of(Header header, RestoreOptions options, ConnectionSettings target) {
         String place = checked(options.place() == null ? header.top() : options.place());
         String only = checked(options.only() == null ? header.top() : options.only());
-        if (!isWithin(only, header.top())) {
+        if (!ZnodePath.isWithin(only, header.top())) {
             throw new BackupException(only + " is not in the backup, which begins at " + header.top());
         }
         if (RestorePaths.isReserved(target.toServer(place))) {
@@ -46,13 +46,13 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     /** Returns the target path of a znode, or {@code null} if it is not restored. */
     @Nullable
     String of(String path) {
-        return !isWithin(path, only) || isSystemPath(path) ? null : toTargetPath(path);
+        return !ZnodePath.isWithin(path, only) || isSystemPath(path) ? null : toTargetPath(path);
     }
 
     /** Returns the target path of an ancestor of the restored subtree, or {@code null} for any other znode. */
     @Nullable
     String above(String path) {
-        return !path.equals(only) && isWithin(only, path) ? toTargetPath(path) : null;
+        return !path.equals(only) && ZnodePath.isWithin(only, path) ? toTargetPath(path) : null;
     }
 
     private String toTargetPath(String path) {
@@ -70,7 +70,9 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
 
     /** Returns whether a znode is one of the built-in ancestors of the quotas, and is in the restored subtree. */
     boolean isAboveQuotas(String path) {
-        return withQuotas && isWithin(path, only) && (path.equals(ZnodePath.ZOOKEEPER) || path.equals(ZnodePath.QUOTA));
+        return withQuotas
+                && ZnodePath.isWithin(path, only)
+                && (path.equals(ZnodePath.ZOOKEEPER) || path.equals(ZnodePath.QUOTA));
     }
 
     /** Returns whether a znode belongs to a quota. Quotas are restored last, because they could reject later writes. */
@@ -85,9 +87,5 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     private boolean isSystemPath(String path) {
         boolean isInSystemSubtree = path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(SYSTEM_PREFIX);
         return whole && isInSystemSubtree && (!withQuotas || ZnodePath.isReserved(path) || SavedQuotas.isOfRoot(path));
-    }
-
-    static boolean isWithin(String path, String above) {
-        return above.equals(ZnodePath.ROOT) || path.equals(above) || path.startsWith(above + "/");
     }
 }

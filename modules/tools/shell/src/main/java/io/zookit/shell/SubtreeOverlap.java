@@ -25,7 +25,7 @@ final class SubtreeOverlap {
     static void refuse(ClusterSubtree source, ClusterSubtree target) {
         String from = source.absolute(source.top());
         String to = target.absolute(target.top());
-        if (!isWithin(from, to) && !isWithin(to, from)) {
+        if (!ZnodePath.isWithin(from, to) && !ZnodePath.isWithin(to, from)) {
             return;
         }
         if (source.client() == target.client()
@@ -33,10 +33,6 @@ final class SubtreeOverlap {
             throw CommandException.failed(
                     "The source " + from + " and the target " + to + " overlap on the same ensemble.");
         }
-    }
-
-    private static boolean isWithin(String path, String ancestor) {
-        return ancestor.equals(ZnodePath.ROOT) || path.equals(ancestor) || path.startsWith(ancestor + "/");
     }
 
     /**

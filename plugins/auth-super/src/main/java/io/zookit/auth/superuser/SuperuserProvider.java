@@ -6,9 +6,12 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.auth.IdentityGrantProvider;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +55,7 @@ public final class SuperuserProvider implements IdentityGrantProvider {
         Settings settings = context.settings();
         IdentityGrant byDigest = byDigest(settings);
         IdentityGrant byCertificate = byCertificate(settings);
-        IdentityGrant bySasl = new SaslSuperuser(saslUsers(settings));
+        IdentityGrant bySasl = superuserIf("sasl", saslUsers(settings)::contains);
         return identities -> {
             for (IdentityGrant each : List.of(byDigest, byCertificate, bySasl)) {
                 List<Id> granted = each.grant(identities);
@@ -100,7 +103,17 @@ public final class SuperuserProvider implements IdentityGrantProvider {
                     SUPER_DIGEST.name(),
                     "expected user:hash, where hash is the Base64 digest of user:password, as in an ACL");
         }
-        return new DigestSuperuser(superDigest);
+        // Compares in constant time, so that timing does not reveal how much of the hash is correct.
+        byte[] expected = superDigest.getBytes(StandardCharsets.UTF_8);
+        return superuserIf("digest", id -> MessageDigest.isEqual(expected, id.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Grants an identity of the {@code super} scheme, which passes every ACL check, to a client with a matching identity. */
+    private static IdentityGrant superuserIf(String scheme, Predicate<String> matches) {
+        return identities ->
+                identities.stream().anyMatch(each -> each.scheme().equals(scheme) && matches.test(each.id()))
+                        ? List.of(new Id("super", ""))
+                        : List.of();
     }
 
     private static boolean isDigestId(String text) {

@@ -44,7 +44,7 @@ class EncryptionTest {
                 Map.of("ssl.keyStore.location", directory.toString(), "ssl.clientAuth", "none"));
         AtomicInteger made = new AtomicInteger();
         Encryption encryption = new Encryption(
-                ServerTls.open(settings, ServerClock.system()),
+                ServerTls.open(settings, ServerClock.system(), "ssl."),
                 false,
                 1000,
                 0,

@@ -88,17 +88,20 @@ class ServerHandshakeTest {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("ssl.keyStore.location", directory.toString());
         settings.put("ssl.trustStore.location", directory.toString());
-        tls = ServerTls.open(PluginUnderTest.settings(new NettyTransportProvider(), settings), new ServerClock() {
-            @Override
-            public long wallMillis() {
-                return System.currentTimeMillis() + TimeUnit.DAYS.toMillis(daysAhead);
-            }
+        tls = ServerTls.open(
+                PluginUnderTest.settings(new NettyTransportProvider(), settings),
+                new ServerClock() {
+                    @Override
+                    public long wallMillis() {
+                        return System.currentTimeMillis() + TimeUnit.DAYS.toMillis(daysAhead);
+                    }
 
-            @Override
-            public long monotonicNanos() {
-                return nanos;
-            }
-        });
+                    @Override
+                    public long monotonicNanos() {
+                        return nanos;
+                    }
+                },
+                "ssl.");
         openSsl = new OpenSslEngines(tls, () -> nanos);
     }
 
@@ -312,7 +315,7 @@ class ServerHandshakeTest {
             Map<String, String> stores =
                     Map.of("ssl.keyStore.location", arguments[0], "ssl.trustStore.location", arguments[0]);
             ServerTls opened = ServerTls.open(
-                    PluginUnderTest.settings(new NettyTransportProvider(), stores), ServerClock.system());
+                    PluginUnderTest.settings(new NettyTransportProvider(), stores), ServerClock.system(), "ssl.");
             System.out.println("native=" + opened.material().isPresent());
         }
     }

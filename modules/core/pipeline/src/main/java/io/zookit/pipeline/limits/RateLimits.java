@@ -1,6 +1,7 @@
 package io.zookit.pipeline.limits;
 
 import io.zookit.model.Id;
+import io.zookit.model.ZnodePath;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.Limit;
 import io.zookit.operation.RequestBody;
@@ -145,19 +146,14 @@ public final class RateLimits {
     private static boolean isBelow(RequestBody request, String root) {
         String path = request.path();
         if (path != null) {
-            return isBelow(path, root);
+            return ZnodePath.isWithin(path, root);
         }
         for (RequestBody part : request.requests()) {
-            if (part.path() != null && isBelow(part.path(), root)) {
+            if (part.path() != null && ZnodePath.isWithin(part.path(), root)) {
                 return true;
             }
         }
         return false;
-    }
-
-    static boolean isBelow(String path, String root) {
-        return path.startsWith(root)
-                && (path.length() == root.length() || root.length() == 1 || path.charAt(root.length()) == '/');
     }
 
     /**

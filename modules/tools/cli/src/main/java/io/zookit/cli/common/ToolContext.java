@@ -2,8 +2,10 @@ package io.zookit.cli.common;
 
 import io.zookit.kernel.PluginSource;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.util.Map;
 
 /** The settings and standard streams of the process that runs a command. */
@@ -31,5 +33,16 @@ public interface ToolContext {
     /** Returns whether standard output is a terminal, as reported by {@code zkTool.sh}. */
     default boolean isOutputTerminal() {
         return "true".equals(properties().get("zookit.screen"));
+    }
+
+    /** Prompts the user, and returns whether the response is yes. Returns false without a prompt if the output is not a terminal. */
+    default boolean confirms(String question, PrintWriter out) throws IOException {
+        if (!isOutputTerminal()) {
+            return false;
+        }
+        out.print(question + " [y/N] ");
+        out.flush();
+        String answer = inputReader().readLine();
+        return answer != null && answer.strip().matches("(?i)y|yes");
     }
 }

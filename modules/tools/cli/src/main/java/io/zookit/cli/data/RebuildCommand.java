@@ -16,8 +16,6 @@ import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -100,13 +98,7 @@ abstract class RebuildCommand extends ToolCommand {
     }
 
     final boolean isConfirmed(String question) throws IOException {
-        if (yes || !context().isOutputTerminal()) {
-            return yes;
-        }
-        out().print(question + " [y/N] ");
-        out().flush();
-        String answer = context().inputReader().readLine();
-        return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
+        return yes || context().confirms(question, out());
     }
 
     /**

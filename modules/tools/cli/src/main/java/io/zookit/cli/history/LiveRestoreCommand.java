@@ -115,7 +115,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                 out.println(notes.isEmpty() ? "Nothing to restore." : "Nothing was changed.");
                 return exitCode;
             }
-            if (!promptForConfirmation(out)) {
+            if (!context().confirms("Write these changes?", out)) {
                 out.println("Nothing was changed. Add --yes to write the changes.");
                 return ExitCodes.FINDINGS;
             }
@@ -129,16 +129,6 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                         : "Restored: " + summary(done, "created", "updated", "deleted"));
         recovery.warnings().forEach(warning -> out.println("warning: " + HistoryText.printable(warning)));
         return printNotes(notes, out);
-    }
-
-    private boolean promptForConfirmation(PrintWriter out) throws IOException {
-        if (!context().isOutputTerminal()) {
-            return false;
-        }
-        out.print("Write these changes? [y/N] ");
-        out.flush();
-        String answer = context().inputReader().readLine();
-        return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
     }
 
     private static int printNotes(List<String> notes, PrintWriter out) {
