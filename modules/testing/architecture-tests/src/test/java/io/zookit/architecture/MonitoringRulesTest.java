@@ -58,11 +58,11 @@ class MonitoringRulesTest {
         return names;
     }
 
-    /** Returns whether a metric exists. The names of some process metrics are built from a prefix and a suffix. */
+    /** Returns whether a metric exists. The JVM's metrics come from a library, and {@code Naming} lists those it renames. */
     private static boolean exists(String name) {
         String catalogue = SourceTree.textOf(CATALOG);
-        String process = SourceTree.textOf(ROOT.resolve(
-                "plugins/metrics-prometheus/src/main/java/io/zookit/metrics/prometheus/ProcessMetrics.java"));
+        String process = SourceTree.textOf(
+                ROOT.resolve("plugins/metrics-prometheus/src/main/java/io/zookit/metrics/prometheus/Naming.java"));
         String gateway = SourceTree.textOf(
                 ROOT.resolve("modules/tools/gateway/src/main/java/io/zookit/gateway/GatewayMetrics.java"));
         String summary = name.replaceFirst("_(sum|count)$", "");
@@ -71,8 +71,7 @@ class MonitoringRulesTest {
                         .matcher(catalogue)
                         .find()
                 || process.contains("\"" + name + "\"")
-                || gateway.contains("\"" + name + "\"")
-                || process.contains("\"" + name.substring(0, name.lastIndexOf('_') + 1) + "\"");
+                || gateway.contains("\"" + name + "\"");
     }
 
     private static void assertKnown(Set<String> names, int atLeast) {
