@@ -52,8 +52,13 @@ fi
 work="$(mktemp -d)"
 new="$archive.new"
 trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool}-classes.jsa.new' EXIT
+original="" text=""
+if ! read_text "$ZOOCFG"; then
+  echo "no archive: $ZOOCFG $not_text" >&2
+  exit 1
+fi
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
-LC_ALL=C tr -d '\000\376\377' < "$ZOOCFG" | LC_ALL=C sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]=:]/d' \
+printf '%s\n' "$text" | LC_ALL=C sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]=:]/d' \
   > "$work/zoo.cfg"
 printf '\n%s\n' "dataDir=$work/data" "dataLogDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
 # Other plugins may write to places that their settings name. These lines override both earlier ones and system properties.
@@ -68,7 +73,7 @@ may_be_member() {
   # Members that are named in another form than those taken out above would take this server for one of them.
   local named
   named="$({ cat "$work/zoo.cfg" && echo "$SERVER_JVMFLAGS ${JVMFLAGS:-}"; } |
-    LC_ALL=C grep -aciE '^[^#]*(server\.[0-9]|dynamicConfigFile|consensus\.zab\.)')"
+    LC_ALL=C grep -aciE '^[^#]*(server\.[0-9]|dynamicConfigFile)')"
   [ "$named" = 0 ] || return 1
   [ -n "$(property 'server\.[0-9]+')$(property dynamicConfigFile)" ] || [ -z "$(property 'plugin\.consensus')$(property 'plugin\.storage')" ]
 }
