@@ -184,7 +184,7 @@ public final class DataDirectory {
             ReplacementJournal journal = ReplacementJournal.read(config).orElse(null);
             boolean isVoid = journal == null
                     || (journal.isRepair() && !new SetAsideDirectories(config).hasContent(journal.setAsideName()));
-            return isVoid ? Optional.empty() : Optional.of(journal);
+            return isVoid ? Optional.empty() : Optional.ofNullable(journal);
         });
     }
 
