@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
+import io.zookit.wire.Branches;
 import io.zookit.wire.ClientWrites;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.Fork;
@@ -43,12 +44,13 @@ record SessionRuns(Storage storage, MemberRecordStore values) {
     }
 
     private long beforeRuns(long lastZxid) {
-        long kept = values.branches().upTo(lastZxid).beforeRunsWithoutWrites(lastZxid);
+        Branches runs = values.branches();
+        long kept = runs.upTo(lastZxid).beforeRunsWithoutWrites(lastZxid);
         CommitMark mark = values.committed();
-        // A member that has entered a later epoch may have acknowledged the runs as its initial history.
+        // A member that has entered a later epoch since the runs may have acknowledged them as its initial history.
         boolean mayDiscard = kept < lastZxid
                 && Zxid.counter(kept) != 0
-                && values.currentEpoch() <= Zxid.epoch(lastZxid)
+                && (runs.isLastRunOpen() || values.currentEpoch() <= Zxid.epoch(lastZxid))
                 && (mark == null || mark.floor() <= kept)
                 && Fork.parse(values.forkMarker(), lastZxid) == Fork.NONE
                 && !hasWriteAfter(kept);

@@ -246,6 +246,9 @@ class StoredHistoryTest {
         assertEquals(Zxid.of(1, 5), storedState().committedZxid());
 
         history.saveEpochs(2, 2);
+        assertEquals(Zxid.of(1, 5), storedState().keptZxid(), "the member has not voted since the run");
+
+        history.values().saveBranches(Branches.parse("a:100000006-100000006s"));
         assertEquals(Zxid.of(1, 6), storedState().keptZxid(), "a quorum may have adopted the run");
     }
 

@@ -79,13 +79,8 @@ public record EpochIds(List<Entry> all) {
 
     /** Returns the entries of a history that ends with a zxid. */
     public EpochIds upTo(long lastZxid) {
-        List<Entry> kept = new ArrayList<>();
-        for (Entry entry : all) {
-            if (entry.firstZxid() <= lastZxid) {
-                kept.add(entry);
-            }
-        }
-        return new EpochIds(List.copyOf(kept));
+        return new EpochIds(
+                all.stream().filter(entry -> entry.firstZxid() <= lastZxid).toList());
     }
 
     /** Returns the first zxid at which another history is proven to have a different transaction, or {@link #NO_ZXID}. */
