@@ -36,25 +36,25 @@ final class TimeLimitedContract implements InvocationInterceptor {
     public void interceptTestMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> context, ExtensionContext extension)
             throws Throwable {
-        keep(context.getExecutable(), invocation);
+        runRule(context.getExecutable(), invocation);
     }
 
     @Override
     public void interceptBeforeEachMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> context, ExtensionContext extension)
             throws Throwable {
-        keep(context.getExecutable(), invocation);
+        runRule(context.getExecutable(), invocation);
     }
 
     @Override
     public void interceptAfterEachMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> context, ExtensionContext extension)
             throws Throwable {
-        keep(context.getExecutable(), invocation);
+        runRule(context.getExecutable(), invocation);
     }
 
     /** Runs a contract method in its own thread, which can be abandoned because not every wait is interruptible. */
-    void keep(Method method, Invocation<Void> invocation) throws Throwable {
+    void runRule(Method method, Invocation<Void> invocation) throws Throwable {
         if (!TimeLimitedContract.class
                 .getPackage()
                 .equals(method.getDeclaringClass().getPackage())) {

@@ -126,8 +126,8 @@ class FailureMessagesTest {
         Method rule = ByteStorageContract.class.getDeclaredMethod("theValuesOutliveTheLog");
         AssertionError failure = assertThrows(
                 AssertionError.class,
-                () -> rules.keep(rule, () -> {
-                    rules.keep(rule, () -> {
+                () -> rules.runRule(rule, () -> {
+                    rules.runRule(rule, () -> {
                         throw new AssertionError("lost");
                     });
                     throw new AssertionError("the failure was swallowed");

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.spi.metrics.MetricsExporter;
 import io.zookit.spi.metrics.MetricsExporterProvider;
 import io.zookit.spi.metrics.WatchedServer;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -76,19 +74,15 @@ class TimeLimitedContractTest {
         }
     }
 
-    private static AssertionError failureOf(TimeLimitedContract rules, ExportSource source) {
-        return assertThrows(AssertionError.class, () -> runRule(rules, source));
+    /** Runs one rule of the exporter's contract, as JUnit would, and returns its failure. */
+    private static AssertionError failureOf(TimeLimitedContract limit, ExportSource source) {
+        return assertThrows(AssertionError.class, () -> runExporterRule(limit, source));
     }
 
-    private static void runRule(TimeLimitedContract rules, ExportSource source) throws Throwable {
-        Method rule = MetricsExporterContract.class.getDeclaredMethod(RULE);
-        MetricsExporterContract contract = contract(source);
-        rules.keep(rule, () -> {
-            try {
-                return (Void) rule.invoke(contract);
-            } catch (InvocationTargetException thrown) {
-                throw thrown.getCause();
-            }
+    private static void runExporterRule(TimeLimitedContract limit, ExportSource source) throws Throwable {
+        limit.runRule(MetricsExporterContract.class.getDeclaredMethod(RULE), () -> {
+            contract(source).anUnresponsiveServerDoesNotStopTheExporter();
+            return null;
         });
     }
 
@@ -135,7 +129,7 @@ class TimeLimitedContractTest {
                 skipped,
                 assertThrows(
                         TestAbortedException.class,
-                        () -> runRule(LONG_LIMIT, () -> {
+                        () -> runExporterRule(LONG_LIMIT, () -> {
                             throw skipped;
                         })));
     }
@@ -166,7 +160,7 @@ class TimeLimitedContractTest {
         contract.storage().values().put("acceptedEpoch", new byte[1]);
         AssertionError failure = assertThrows(
                 AssertionError.class,
-                () -> LONG_LIMIT.keep(ValueStoreContract.class.getDeclaredMethod("anUnwrittenValueIsAbsent"), () -> {
+                () -> LONG_LIMIT.runRule(ValueStoreContract.class.getDeclaredMethod("anUnwrittenValueIsAbsent"), () -> {
                     contract.anUnwrittenValueIsAbsent();
                     return null;
                 }));
@@ -188,7 +182,7 @@ class TimeLimitedContractTest {
     @Test
     void testsAddedByAPluginAuthorAreNotAffected() throws Throwable {
         Thread[] seen = new Thread[1];
-        SHORT_LIMIT.keep(String.class.getMethod("length"), () -> {
+        SHORT_LIMIT.runRule(String.class.getMethod("length"), () -> {
             seen[0] = Thread.currentThread();
             return null;
         });

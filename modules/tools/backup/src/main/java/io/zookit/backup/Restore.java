@@ -69,12 +69,13 @@ public final class Restore {
             }
             ancestors = reader.header().ancestors();
             top = reader.next();
-            if (top == null || (!top.path().equals(mapping.only()) && !contains(reader, mapping.only()))) {
-                throw new BackupException(mapping.only() + " is not in the backup. " + NOTHING_WRITTEN);
+            if (top == null
+                    || (!top.path().equals(mapping.selectedRoot()) && !contains(reader, mapping.selectedRoot()))) {
+                throw new BackupException(mapping.selectedRoot() + " is not in the backup. " + NOTHING_WRITTEN);
             }
         }
 
-        String targetPath = connection.toServer(mapping.place());
+        String targetPath = connection.toServer(mapping.targetRoot());
         List<SavedZnode> missing = RestoreTarget.run(connection, NOTHING_WRITTEN, session -> {
             List<SavedZnode> above = ancestors.missingAbove(targetPath, session);
             if (options.withAcls() && !above.isEmpty()) {
@@ -186,7 +187,7 @@ public final class Restore {
             this.mapping = mapping;
             this.session = session;
             this.baseline = Baseline.now(session);
-            this.top = connection.toServer(mapping.first());
+            this.top = connection.toServer(mapping.targetOfSelectedRoot());
             Stat stat = session.stats(List.of(top)).next().unlessMissing();
             this.topExists = stat != null;
             // The root always has the built-in child /zookeeper.
@@ -353,8 +354,8 @@ public final class Restore {
         private void forEachZnode(BiConsumer<Part, SavedZnode> visitor) throws IOException {
             try (BackupReader reader = BackupReader.open(file)) {
                 for (SavedZnode znode = reader.next(); znode != null; znode = reader.next()) {
-                    String above = mapping.above(znode.path());
-                    String path = above != null ? above : mapping.of(znode.path());
+                    String above = mapping.targetOfAncestor(znode.path());
+                    String path = above != null ? above : mapping.targetOf(znode.path());
                     if (path == null) {
                         if (mapping.isAboveQuotas(znode.path())) {
                             visitor.accept(Part.ABOVE_QUOTAS, znode);

@@ -15,55 +15,91 @@ import org.junit.jupiter.api.Test;
 class PathMappingTest {
     @Test
     void pathsAreUnchangedByDefault() {
-        PathMapping whole = placement("host", "/", null, null, "host");
-        assertEquals("/", whole.of("/"));
-        assertEquals("/app/x", whole.of("/app/x"));
-        assertEquals("/zookeeper/quota/app", whole.of("/zookeeper/quota/app"));
+        PathMapping whole = new RestoreCall("/").mapping();
+        assertEquals("/", whole.targetOf("/"));
+        assertEquals("/app/x", whole.targetOf("/app/x"));
+        assertEquals("/zookeeper/quota/app", whole.targetOf("/zookeeper/quota/app"));
         assertTrue(whole.isQuota("/zookeeper/quota/app"));
-        assertNull(whole.of("/zookeeper/quota"), "every server has it");
-        assertEquals("/app/x", placement("host", "/app", null, null, "host").of("/app/x"));
+        assertNull(whole.targetOf("/zookeeper/quota"), "every server has it");
+        assertEquals("/app/x", new RestoreCall("/app").mapping().targetOf("/app/x"));
     }
 
     @Test
-    void theTopGetsAnotherPath() {
-        PathMapping below = placement("host", "/", "/old", null, "host");
-        assertEquals("/old", below.of("/"));
-        assertEquals("/old/app", below.of("/app"));
-        assertNull(below.of("/zookeeper/quota/app"), "a quota names the znode that it is for");
-        PathMapping copy = placement("host", "/app", "/copy", null, "host");
-        assertEquals("/copy", copy.of("/app"));
-        assertEquals("/copy/x", copy.of("/app/x"));
-        assertEquals("/x", placement("host", "/app", "/", null, "host").of("/app/x"));
+    void theSavedRootGetsAnotherPath() {
+        PathMapping below = new RestoreCall("/").toPath("/old").mapping();
+        assertEquals("/old", below.targetOf("/"));
+        assertEquals("/old/app", below.targetOf("/app"));
+        assertNull(below.targetOf("/zookeeper/quota/app"), "a quota names the znode that it is for");
+        PathMapping copy = new RestoreCall("/app").toPath("/copy").mapping();
+        assertEquals("/copy", copy.targetOf("/app"));
+        assertEquals("/copy/x", copy.targetOf("/app/x"));
+        assertEquals("/x", new RestoreCall("/app").toPath("/").mapping().targetOf("/app/x"));
     }
 
     @Test
     void aChrootHasNoReservedZnodes() {
-        PathMapping back = placement("host/app", "/", null, null, "host/app");
-        assertEquals("/zookeeper", back.of("/zookeeper"));
+        PathMapping back =
+                new RestoreCall("/").savedFrom("host/app").onServers("host/app").mapping();
+        assertEquals("/zookeeper", back.targetOf("/zookeeper"));
         assertFalse(back.isQuota("/zookeeper/quota/app"));
-        assertNull(placement("host", "/", null, null, "host/app").of("/zookeeper/quota/app"));
+        assertNull(new RestoreCall("/").onServers("host/app").mapping().targetOf("/zookeeper/quota/app"));
     }
 
     @Test
     void aSubtreeCanBeSelected() {
-        PathMapping part = placement("host", "/", "/old", "/a/b", "host");
-        assertEquals("/old/a/b/c", part.of("/a/b/c"));
-        assertNull(part.of("/a"));
-        assertNull(part.of("/a/bc"));
-        assertEquals("/old/a", part.above("/a"));
-        assertEquals("/old", part.above("/"));
-        assertNull(part.above("/a/b"));
-        assertEquals("/old/a/b", part.first());
-        assertEquals("/old", part.place());
-        assertThrows(BackupException.class, () -> placement("host", "/a", null, "/b", "host"));
-        assertThrows(BackupException.class, () -> placement("host", "/a", "relative", null, "host"));
+        PathMapping part = new RestoreCall("/").toPath("/old").only("/a/b").mapping();
+        assertEquals("/old/a/b/c", part.targetOf("/a/b/c"));
+        assertNull(part.targetOf("/a"));
+        assertNull(part.targetOf("/a/bc"));
+        assertEquals("/old/a", part.targetOfAncestor("/a"));
+        assertEquals("/old", part.targetOfAncestor("/"));
+        assertNull(part.targetOfAncestor("/a/b"));
+        assertEquals("/old/a/b", part.targetOfSelectedRoot());
+        assertEquals("/old", part.targetRoot());
+        assertThrows(
+                BackupException.class, () -> new RestoreCall("/a").only("/b").mapping());
+        assertThrows(
+                BackupException.class,
+                () -> new RestoreCall("/a").toPath("relative").mapping());
     }
 
-    private static PathMapping placement(
-            String source, String top, @Nullable String place, @Nullable String only, String target) {
-        return PathMapping.of(
-                new Header(1, 1, source, top, AncestorAcls.NONE),
-                new RestoreOptions(place, only, true, false, 0, null, VERSION_MARGIN, 0),
-                new ConnectionSettings(target, List.of(), Map.of(), null));
+    /** The arguments of a restore. By default, the whole backup returns to its original place. */
+    private static final class RestoreCall {
+        private final String savedRoot;
+        private String sourceServers = "host";
+        private String targetServers = "host";
+        private @Nullable String targetRoot;
+        private @Nullable String selectedRoot;
+
+        RestoreCall(String savedRoot) {
+            this.savedRoot = savedRoot;
+        }
+
+        RestoreCall savedFrom(String servers) {
+            sourceServers = servers;
+            return this;
+        }
+
+        RestoreCall onServers(String servers) {
+            targetServers = servers;
+            return this;
+        }
+
+        RestoreCall toPath(String path) {
+            targetRoot = path;
+            return this;
+        }
+
+        RestoreCall only(String path) {
+            selectedRoot = path;
+            return this;
+        }
+
+        PathMapping mapping() {
+            return PathMapping.of(
+                    new Header(1, 1, sourceServers, savedRoot, AncestorAcls.NONE),
+                    new RestoreOptions(targetRoot, selectedRoot, true, false, 0, null, VERSION_MARGIN, 0),
+                    new ConnectionSettings(targetServers, List.of(), Map.of(), null));
+        }
     }
 }

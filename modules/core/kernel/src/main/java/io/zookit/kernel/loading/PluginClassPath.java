@@ -38,20 +38,22 @@ final class PluginClassPath extends URLClassLoader {
     static PluginClassPath of(PluginDirectory directory, ModuleLayer server) {
         Set<URI> jars = new LinkedHashSet<>();
         directory.jars().forEach(jar -> jars.add(jar.toUri()));
-        ModuleFinder beside = new ServerLibraries(server);
-        Deque<ModuleReference> open = new ArrayDeque<>(directory.modules().values());
-        while (!open.isEmpty()) {
-            open.remove().descriptor().requires().stream()
-                    .map(ModuleDescriptor.Requires::name)
-                    .filter(name -> server.findModule(name).isEmpty()
-                            && !directory.modules().containsKey(name))
-                    .flatMap(name -> beside.find(name).stream())
-                    .forEach(module -> {
-                        if (!module.descriptor().packages().isEmpty()
-                                && jars.add(module.location().orElseThrow())) {
-                            open.add(module);
-                        }
-                    });
+        ModuleFinder libraries = new ServerLibraries(server);
+        Deque<ModuleReference> unvisited = new ArrayDeque<>(directory.modules().values());
+        while (!unvisited.isEmpty()) {
+            for (ModuleDescriptor.Requires required :
+                    unvisited.remove().descriptor().requires()) {
+                String name = required.name();
+                if (server.findModule(name).isPresent() || directory.modules().containsKey(name)) {
+                    continue;
+                }
+                Optional<ModuleReference> library = libraries
+                        .find(name)
+                        .filter(module -> !module.descriptor().packages().isEmpty());
+                if (library.isPresent() && jars.add(library.get().location().orElseThrow())) {
+                    unvisited.add(library.get());
+                }
+            }
         }
         return new PluginClassPath(
                 directory, jars.stream().map(PluginClassPath::url).toArray(URL[]::new), server);
@@ -84,14 +86,23 @@ final class PluginClassPath extends URLClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
             Class<?> type = findLoadedClass(name);
-            Module module = serverPackages.get(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
-            if (type == null
-                    && module != null
-                    && (PluginLayer.isShared(module.getName())
-                            || findResource(name.replace('.', '/') + ".class") == null)) {
-                type = Class.forName(module, name);
+            if (type == null) {
+                type = serverModuleFor(name)
+                        .map(module -> Class.forName(module, name))
+                        .orElse(null);
             }
             return type == null ? findClass(name) : type;
         }
+    }
+
+    /** Returns the server's module that supplies a class: a shared module always, and another one only if the plugin's jars lack the class. */
+    private Optional<Module> serverModuleFor(String className) {
+        String packageName = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        return Optional.ofNullable(serverPackages.get(packageName))
+                .filter(module -> PluginLayer.isShared(module.getName()) || !isBundled(className));
+    }
+
+    private boolean isBundled(String className) {
+        return findResource(className.replace('.', '/') + ".class") != null;
     }
 }

@@ -20,9 +20,8 @@ class MetricCatalogTest {
     private final Samples samples = new Samples(catalogue);
     private final Measurements measurements = new Measurements();
 
-    private Map<String, Metric> metrics(long nowMillis) {
-        return samples.of(measurements, nowMillis).stream()
-                .collect(Collectors.toMap(Metric::name, Function.identity()));
+    private Map<String, Metric> scrape() {
+        return samples.of(measurements, 0).stream().collect(Collectors.toMap(Metric::name, Function.identity()));
     }
 
     private static List<String> texts(Metric metric) {
@@ -60,11 +59,11 @@ class MetricCatalogTest {
         assertEquals(0L, lines.get("cnt_jvm_pause_time_ms"));
         assertEquals(0L, lines.get("p999_jvm_pause_time_ms"));
         assertEquals(null, lines.get("learners"));
-        assertEquals(null, metrics(0).get("learners"));
-        assertEquals(List.of(), metrics(0).get("ack_latency").samples());
+        assertEquals(null, scrape().get("learners"));
+        assertEquals(List.of(), scrape().get("ack_latency").samples());
         assertEquals(
                 List.of("fsynctime{quantile=0.5} NaN", "fsynctime_count{} 0.0", "fsynctime_sum{} 0.0"),
-                texts(metrics(0).get("fsynctime")));
+                texts(scrape().get("fsynctime")));
     }
 
     @Test
@@ -80,7 +79,7 @@ class MetricCatalogTest {
                 lines.toString());
         assertEquals(
                 List.of("0.5", "0.9", "0.99"),
-                metrics(0).get("readlatency").samples().stream()
+                scrape().get("readlatency").samples().stream()
                         .map(Sample::labels)
                         .filter(labels -> !labels.isEmpty())
                         .map(labels -> labels.get("quantile"))
@@ -103,7 +102,7 @@ class MetricCatalogTest {
                         "read_per_namespace{key=app, quantile=0.5} 10.0",
                         "read_per_namespace_count{key=app} 2.0",
                         "read_per_namespace_sum{key=app} 30.0"),
-                texts(metrics(0).get("read_per_namespace")).subList(0, 3));
+                texts(scrape().get("read_per_namespace")).subList(0, 3));
     }
 
     @Test
@@ -117,7 +116,7 @@ class MetricCatalogTest {
         assertEquals(1L, lines.get("cnt_my-app.v2_write_per_namespace"));
         assertEquals(
                 "my app's \u00e4",
-                metrics(0).get("write_per_namespace").samples().get(0).labels().get("key"));
+                scrape().get("write_per_namespace").samples().get(0).labels().get("key"));
     }
 
     @Test
@@ -146,65 +145,5 @@ class MetricCatalogTest {
         assertEquals(5L, lines.get("unsuccessful_handshake"));
         assertEquals(7.25, lines.get("certificate_days_left"));
         assertEquals(null, lines.get("nosuch"));
-    }
-
-    @Test
-    void keysAreBoundedAndNoValueIsLost() {
-        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
-        for (int i = 0; i < 1000; i++) {
-            reads.add("/n" + i, 1);
-        }
-        reads.writeTo(measurements);
-        Map<String, SummarySnapshot> values = measurements.values("read_per_namespace");
-        assertEquals(KeyedSummaries.KEYS_MAX + 1, values.size());
-        assertEquals(
-                1000 - KeyedSummaries.KEYS_MAX,
-                values.get(KeyedSummaries.OTHERS).count());
-    }
-
-    @Test
-    void quantilesAreThoseOfTheLastMinutesAndCountsThoseOfTheWholeTime() {
-        Summary sync = new Summary();
-        Function<Long, String> median = now -> {
-            measurements.put("fsynctime", sync);
-            return texts(metrics(now).get("fsynctime")).toString();
-        };
-        sync.add(10);
-        assertTrue(median.apply(0L).startsWith("[fsynctime{quantile=0.5} 10.0, fsynctime_count{} 1.0"));
-        median.apply(Samples.SPAN_MILLIS);
-        for (int i = 0; i < 2; i++) {
-            sync.add(3);
-        }
-        assertEquals(
-                "[fsynctime{quantile=0.5} 3.0, fsynctime_count{} 3.0, fsynctime_sum{} 16.0]",
-                median.apply(Samples.SPAN_MILLIS + 1));
-        sync.reset();
-        sync.add(5);
-        assertTrue(median.apply(Samples.SPAN_MILLIS + 2).startsWith("[fsynctime{quantile=0.5} 5.0"));
-    }
-
-    /** The key is the same after the reset, but has a new summary. */
-    @Test
-    void resetClearsTheQuantilesOfAKey() {
-        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
-        Function<Long, List<String>> reportedAt = now -> {
-            reads.writeTo(measurements);
-            return texts(metrics(now).get("read_per_namespace"));
-        };
-        for (int i = 0; i < 3; i++) {
-            reads.add("/app", 10);
-        }
-        reportedAt.apply(0L);
-        reportedAt.apply(Samples.SPAN_MILLIS);
-        reads.reset();
-        reads.add("/app", 10);
-        reads.add("/app", 12);
-        reads.add("/app", 12);
-        assertEquals(
-                List.of(
-                        "read_per_namespace{key=app, quantile=0.5} 12.0",
-                        "read_per_namespace_count{key=app} 3.0",
-                        "read_per_namespace_sum{key=app} 34.0"),
-                reportedAt.apply(Samples.SPAN_MILLIS + 1));
     }
 }

@@ -44,4 +44,19 @@ class NamespaceCountersTest {
         assertEquals(11, sum("x".repeat(300) + "..."));
         assertEquals(4, sum("short"));
     }
+
+    @Test
+    void keysAreBoundedAndNoValueIsLost() {
+        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
+        for (int i = 0; i < 1000; i++) {
+            reads.add("/n" + i, 1);
+        }
+        Measurements measurements = new Measurements();
+        reads.writeTo(measurements);
+        Map<String, SummarySnapshot> values = measurements.values("read_per_namespace");
+        assertEquals(KeyedSummaries.KEYS_MAX + 1, values.size());
+        assertEquals(
+                1000 - KeyedSummaries.KEYS_MAX,
+                values.get(KeyedSummaries.OTHERS).count());
+    }
 }

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the history queries of one command on the member of a running ensemble that has the most complete history. Not thread-safe. */
-final class EnsembleHistory implements AutoCloseable {
+final class EnsembleHistory implements HistorySource, AutoCloseable {
     static final long PAGE_BYTES = 32 << 20;
 
     /** A member that takes longer to describe its history, for example because its disk is stalled, is not chosen. */
@@ -67,7 +67,8 @@ final class EnsembleHistory implements AutoCloseable {
      *
      * @throws UnavailableException if the ensemble cannot run it
      */
-    <T> T query(Function<HistoryQueries, T> query) {
+    @Override
+    public <T> T query(Function<HistoryQueries, T> query) {
         try {
             if (session == null) {
                 session = QuerySession.open(ensemble);

@@ -43,12 +43,12 @@ public final class ExportCommand extends HistoryQueryCommand {
     private @Nullable String at;
 
     @Override
-    int run(PrintWriter out) {
+    int run(HistorySource source, PrintWriter out) {
         if (Files.exists(file)) {
             throw new ToolException(file + " exists. Choose another name, or delete it.", ExitCodes.INVALID);
         }
-        Moment moment = pastMoment(at);
-        PastSubtree subtree = query(history -> history.read(path, true, moment));
+        Moment moment = pastMoment(source, at);
+        PastSubtree subtree = source.query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);
         List<PastZnode> znodes = subtree.restorable();
         if (znodes.isEmpty()) {

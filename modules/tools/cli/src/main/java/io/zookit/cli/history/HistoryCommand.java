@@ -69,9 +69,9 @@ public final class HistoryCommand extends HistoryQueryCommand {
     private boolean json;
 
     @Override
-    int run(PrintWriter out) {
+    int run(HistorySource source, PrintWriter out) {
         if (onlyRange) {
-            HistoryRange range = query(HistoryQueries::range);
+            HistoryRange range = source.query(HistoryQueries::range);
             out.println(json ? json(HistoryFields.of(range)) : range);
             return ExitCodes.NORMAL;
         }
@@ -79,13 +79,13 @@ public final class HistoryCommand extends HistoryQueryCommand {
         if (top == null) {
             throw new ToolException("Specify a PATH, or use --range.", ExitCodes.INVALID);
         }
-        Moment first = moment(since);
+        Moment first = moment(source, since);
         if (first != null) {
             first.requirePast(Instant.now());
         }
-        Moment last = moment(until);
+        Moment last = moment(source, until);
         Printer printer = new Printer(out);
-        HistoryRange range = query(history -> {
+        HistoryRange range = source.query(history -> {
             history.changes(top, !withoutChildren, first, last, printer);
             return history.range();
         });

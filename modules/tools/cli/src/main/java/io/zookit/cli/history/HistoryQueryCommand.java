@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
  */
 abstract class HistoryQueryCommand extends ToolCommand {
     @Mixin
-    private HistoryOptions source = new HistoryOptions();
+    private HistoryOptions files = new HistoryOptions();
 
     @Mixin
     private ServerOptions credentials = new ServerOptions();
@@ -44,20 +44,20 @@ abstract class HistoryQueryCommand extends ToolCommand {
                     "With --server, which requires the superuser: read the history of this member (default: the most complete one).")
     private @Nullable Long member;
 
-    /** Null if the history is read from local files. */
-    private @Nullable EnsembleHistory ensemble;
-
     private @Nullable ConnectionSettings connection;
 
-    /** Runs the command and returns its exit code. */
-    abstract int run(PrintWriter out) throws IOException;
+    /**
+     * Runs the command and returns its exit code. It must finish its queries before its first write, because it is run again with local files if the
+     * ensemble cannot answer one.
+     */
+    abstract int run(HistorySource source, PrintWriter out) throws IOException;
 
     @Override
     public final Integer call() throws IOException {
         PrintWriter out = out();
         try {
             boolean namesServers = credentials.named(context().properties()).isPresent();
-            return (namesServers && !source.isSpecified(context())) ? runRemotely(out) : runLocally(out);
+            return (namesServers && !files.isSpecified(context())) ? runRemotely(out) : runLocally(out);
         } catch (HistoryException failure) {
             throw new ToolException(
                     Escapes.controls(String.valueOf(failure.getMessage())),
@@ -81,7 +81,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
             throw new ToolException(
                     "--server excludes local files, such as those of --data or of a shadow.", ExitCodes.INVALID);
         }
-        return run(out);
+        return run(new LocalHistory(), out);
     }
 
     /** Returns whether the command also writes to the servers. It may then take the history from local files. */
@@ -94,15 +94,17 @@ abstract class HistoryQueryCommand extends ToolCommand {
         return false;
     }
 
-    final <T> T query(Function<HistoryQueries, T> query) {
-        return ensemble != null ? ensemble.query(query) : source.query(context(), err(), query);
+    private final class LocalHistory implements HistorySource {
+        @Override
+        public <T> T query(Function<HistoryQueries, T> query) {
+            return files.query(context(), err(), query);
+        }
     }
 
     /** Runs the command with the ensemble's history, or again with local files if that is unavailable. */
     private int runRemotely(PrintWriter out) throws IOException {
         try (EnsembleHistory remote = openEnsemble()) {
-            ensemble = remote;
-            int exitCode = run(out);
+            int exitCode = run(remote, out);
             if (remote.lags() && !checksLag()) {
                 err().println("warning: The log of that member lacks the newest changes. Its disk may be stalled.");
                 return Math.max(exitCode, ExitCodes.FINDINGS);
@@ -112,8 +114,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
             err().println(failure.getMessage() + " Reading the history in "
                     + localFallback(failure).text() + " instead.");
             err().flush();
-            ensemble = null;
-            return run(out);
+            return run(new LocalHistory(), out);
         }
     }
 
@@ -133,26 +134,26 @@ abstract class HistoryQueryCommand extends ToolCommand {
      */
     private DataLocation localFallback(EnsembleHistory.UnavailableException failure) {
         String hint = writes() ? " To read the history from a member's files instead, add --data." : "";
-        return source.localData(context())
+        return files.localData(context())
                 .filter(place -> writes() && member == null)
                 .filter(place -> LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))
                 .orElseThrow(() -> new ToolException(failure.getMessage() + hint));
     }
 
     /** Parses the value of an option that limits a query. */
-    final @Nullable Moment moment(@Nullable String text) {
+    final @Nullable Moment moment(HistorySource source, @Nullable String text) {
         return text == null
                 ? null
                 : Moment.parse(
                         text,
                         Instant.now(),
                         ZoneId.systemDefault(),
-                        moment -> query(history -> history.contains(moment)));
+                        moment -> source.query(history -> history.contains(moment)));
     }
 
     /** Parses a moment that must not be in the future, and prints how a time was interpreted. */
-    final @Nullable Moment pastMoment(@Nullable String text) {
-        Moment moment = moment(text);
+    final @Nullable Moment pastMoment(HistorySource source, @Nullable String text) {
+        Moment moment = moment(source, text);
         if (moment != null && moment.isTime()) {
             err().println("The time is "
                     + Instant.ofEpochMilli(moment.value()).atZone(ZoneId.systemDefault()) + " (" + moment
@@ -171,7 +172,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
         if (connection == null) {
             // If the user names a configuration, ignore the servers of the environment. They may belong to another
             // ensemble than the history.
-            Optional<String> named = source.namesConfiguration(context())
+            Optional<String> named = files.namesConfiguration(context())
                     ? credentials.option()
                     : credentials.named(context().properties());
             if (named.filter(servers -> servers.contains("/")).isPresent()) {
@@ -181,7 +182,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
             }
             connection = named.isPresent()
                     ? credentials.connection(context().properties(), commandLine())
-                    : credentials.connect(source.ownServer(context(), credentials), commandLine());
+                    : credentials.connect(files.ownServer(context(), credentials), commandLine());
         }
         return connection;
     }

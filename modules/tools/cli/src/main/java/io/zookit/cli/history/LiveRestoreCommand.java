@@ -62,13 +62,14 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     }
 
     /** Returns a sentence if the history lacks changes of a subtree up to a moment; {@code null} is the present. */
-    final Optional<String> historyLag(ZnodeSession session, String path, @Nullable Moment until) {
+    final Optional<String> historyLag(HistorySource source, ZnodeSession session, String path, @Nullable Moment until) {
         String problem = ZnodePath.problem(path);
         if (problem != null) {
             throw new ToolException(HistoryText.printable(path) + ": " + problem, ExitCodes.INVALID);
         }
         long appliedZxid = session.sync();
-        return query(history -> history.awaitLog(until, appliedZxid, () -> LiveSubtree.lastChangeZxid(session, path)));
+        return source.query(
+                history -> history.awaitLog(until, appliedZxid, () -> LiveSubtree.lastChangeZxid(session, path)));
     }
 
     /** The amounts that are added to the data version and the sequence counter of a recreated znode. */

@@ -43,12 +43,12 @@ public final class ReadCommand extends HistoryQueryCommand {
     private boolean raw;
 
     @Override
-    int run(PrintWriter out) throws IOException {
+    int run(HistorySource source, PrintWriter out) throws IOException {
         if (raw && context().isOutputTerminal()) {
             throw new ToolException("--raw does not write to a terminal. Redirect the output.", ExitCodes.INVALID);
         }
-        Moment moment = pastMoment(at);
-        PastSubtree subtree = query(history -> history.read(path, !withoutChildren && !raw, moment));
+        Moment moment = pastMoment(source, at);
+        PastSubtree subtree = source.query(history -> history.read(path, !withoutChildren && !raw, moment));
         subtree.requireZnodes(path);
         if (raw) {
             byte[] data = subtree.znodes().firstEntry().getValue().data();

@@ -74,7 +74,7 @@ public final class RecoverCommand extends LiveRestoreCommand {
     private int counterMargin = RestoreOptions.COUNTER_MARGIN;
 
     @Override
-    int run(PrintWriter out) throws IOException {
+    int run(HistorySource source, PrintWriter out) throws IOException {
         if (missingOnly && deleteNewer) {
             throw new ToolException("--missing-only and --delete-newer exclude each other.", ExitCodes.INVALID);
         }
@@ -87,23 +87,24 @@ public final class RecoverCommand extends LiveRestoreCommand {
                     "Specify one of --at, --before and --deleted-since. --delete-newer excludes --deleted-since.",
                     ExitCodes.INVALID);
         }
-        Moment since = trusted(pastMoment(deletedSince));
+        Moment since = trusted(source, pastMoment(source, deletedSince));
         if (since != null) {
             return connected(session -> {
-                Optional<String> lag = historyLag(session, path, null);
-                DeletedSubtree deleted = query(history -> history.deletedSince(path, since));
+                Optional<String> lag = historyLag(source, session, path, null);
+                DeletedSubtree deleted = source.query(history -> history.deletedSince(path, since));
                 return restore(session, deleted, lag, SubtreeRecovery.Mode.CREATE_MISSING, margins(), out);
             });
         }
-        Moment mistake = pastMoment(before);
-        Moment moment = trusted(mistake == null ? pastMoment(at) : mistake.previous());
-        return connected(session -> recover(session, moment, out));
+        Moment mistake = pastMoment(source, before);
+        Moment moment = trusted(source, mistake == null ? pastMoment(source, at) : mistake.previous());
+        return connected(session -> recover(source, session, moment, out));
     }
 
     /** Refuses a time while the leader's clock is ahead. The log then passes that time only once, but too early. */
-    private @Nullable Moment trusted(@Nullable Moment moment) {
+    private @Nullable Moment trusted(HistorySource source, @Nullable Moment moment) {
         if (moment != null && moment.isTime()) {
-            Instant last = Instant.ofEpochMilli(query(HistoryQueries::end).timeMillis());
+            Instant last =
+                    Instant.ofEpochMilli(source.query(HistoryQueries::end).timeMillis());
             if (last.isAfter(Instant.now().plusSeconds(CLOCK_SKEW_SECONDS_MAX))) {
                 throw new ToolException(
                         "The last transaction is dated " + last
@@ -114,12 +115,13 @@ public final class RecoverCommand extends LiveRestoreCommand {
         return moment;
     }
 
-    private int recover(ZnodeSession session, @Nullable Moment moment, PrintWriter out) throws IOException {
-        Optional<String> lag = historyLag(session, path, moment);
+    private int recover(HistorySource source, ZnodeSession session, @Nullable Moment moment, PrintWriter out)
+            throws IOException {
+        Optional<String> lag = historyLag(source, session, path, moment);
         if (lag.isPresent()) {
             throw new ToolException(lag.get() + " Nothing was changed.", ExitCodes.FINDINGS);
         }
-        PastSubtree subtree = query(history -> history.read(path, true, moment));
+        PastSubtree subtree = source.query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);
         out.println(HistoryText.printable(path) + " had "
                 + Plural.znodes(subtree.znodes().size()) + " at zxid " + Zxid.text(subtree.zxid()) + ".");

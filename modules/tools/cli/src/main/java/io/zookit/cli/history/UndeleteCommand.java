@@ -70,14 +70,14 @@ public final class UndeleteCommand extends LiveRestoreCommand {
     private boolean overwrite;
 
     @Override
-    int run(PrintWriter out) throws IOException {
+    int run(HistorySource source, PrintWriter out) throws IOException {
         if (pauseSeconds < 0) {
             throw new ToolException("--pause must not be negative.", ExitCodes.INVALID);
         }
-        Moment limit = moment(before);
+        Moment limit = moment(source, before);
         long pauseMillis = TimeUnit.SECONDS.toMillis(pauseSeconds);
         if (list) {
-            return list(path.isEmpty() ? "/" : path, limit, pauseMillis, out);
+            return list(source, path.isEmpty() ? "/" : path, limit, pauseMillis, out);
         }
         if (ungrouped) {
             throw new ToolException("--ungrouped requires --list.", ExitCodes.INVALID);
@@ -86,7 +86,7 @@ public final class UndeleteCommand extends LiveRestoreCommand {
             throw new ToolException("Specify a PATH, or use --list.", ExitCodes.INVALID);
         }
         path = path.isEmpty() ? "/" : path;
-        return connected(session -> undelete(session, limit, pauseMillis, out));
+        return connected(session -> undelete(source, session, limit, pauseMillis, out));
     }
 
     @Override
@@ -94,8 +94,8 @@ public final class UndeleteCommand extends LiveRestoreCommand {
         return !list;
     }
 
-    private int list(String top, @Nullable Moment limit, long pauseMillis, PrintWriter out) {
-        RankedDeletions found = query(history -> {
+    private int list(HistorySource source, String top, @Nullable Moment limit, long pauseMillis, PrintWriter out) {
+        RankedDeletions found = source.query(history -> {
             RankedDeletions ranked = history.rankedDeletions(top, limit, pauseMillis);
             if (!ungrouped) {
                 return ranked;
@@ -103,7 +103,7 @@ public final class UndeleteCommand extends LiveRestoreCommand {
             List<Deletion> newest = history.deletions(top, limit, pauseMillis);
             return new RankedDeletions(newest, List.of(), ranked.total() - newest.size());
         });
-        HistoryRange range = query(HistoryQueries::range);
+        HistoryRange range = source.query(HistoryQueries::range);
         for (Deletion each : found.deletions()) {
             out.println(Timestamps.format(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
                     + " session 0x" + Long.toHexString(each.sessionId()) + " " + Plural.znodes(each.znodes()) + " "
@@ -122,17 +122,18 @@ public final class UndeleteCommand extends LiveRestoreCommand {
         return ExitCodes.NORMAL;
     }
 
-    private int undelete(ZnodeSession session, @Nullable Moment limit, long pauseMillis, PrintWriter out)
+    private int undelete(
+            HistorySource source, ZnodeSession session, @Nullable Moment limit, long pauseMillis, PrintWriter out)
             throws IOException {
         Long lastZxid = chosen;
-        Optional<String> lag = historyLag(session, path, limit == null ? null : limit.previous());
+        Optional<String> lag = historyLag(source, session, path, limit == null ? null : limit.previous());
         if (lag.isPresent() && lastZxid == null) {
             throw new ToolException(
                     lag.get()
                             + " Nothing was restored. To undo a deletion that this history contains, use --list and --deletion.",
                     ExitCodes.FINDINGS);
         }
-        DeletedSubtree deleted = query(history -> lastZxid == null
+        DeletedSubtree deleted = source.query(history -> lastZxid == null
                 ? history.lastDeletion(path, limit, pauseMillis)
                 : history.deletion(path, lastZxid, pauseMillis));
         Deletion deletion = deleted.deletion();
