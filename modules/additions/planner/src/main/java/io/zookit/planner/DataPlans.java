@@ -73,9 +73,10 @@ record DataPlans(RunningMembers members) {
             return plan.on(joining, START).build();
         }
         List<Long> listed = without(joining, unlisted);
-        plan.setLines(listed.stream().filter(id -> needsLinesOf(id, leader)).toList(), target, members)
-                .on(listed, START)
-                .on(unlisted.isEmpty() ? List.of() : listed, WAIT);
+        List<Long> outdated = !canResync && members.wereReconfigured()
+                ? listed
+                : listed.stream().filter(id -> needsLinesOf(id, leader)).toList();
+        plan.setLines(outdated, target, members).on(listed, START).on(unlisted.isEmpty() ? List.of() : listed, WAIT);
         addServers(plan, target, unlisted, !canResync, members.reconfigEnabled(leader));
         return buildWithRemovalNote(removed, plan);
     }
@@ -112,10 +113,16 @@ record DataPlans(RunningMembers members) {
         if (!canBeElected) {
             return force(new PlanBuilder(Remedy.FORCE_MEMBER, summary), id);
         }
-        return new PlanBuilder(Remedy.EMPTY_OTHERS, summary)
+        PlanBuilder plan = new PlanBuilder(Remedy.EMPTY_OTHERS, summary)
                 .keeping(List.of(id))
-                .on(others, STOP, MOVE_DATA, START)
-                .build();
+                .on(others, STOP, MOVE_DATA);
+        if (members.wereReconfigured()) {
+            members.membership(id)
+                    .map(members::withAddresses)
+                    .ifPresent(lines -> plan.setLines(
+                            others.stream().filter(lines.servers()::containsKey).toList(), lines, members));
+        }
+        return plan.on(others, START).build();
     }
 
     /**

@@ -57,7 +57,8 @@ final class RunningMembers {
             if (id != null && line(id).isPresent()) {
                 // A server that has taken the id at another address is the duplicate.
                 Member holder = byId.get(id);
-                if (holder == null || (config != null && holder.report().hasOtherAddressThan(config))) {
+                if (holder == null
+                        || (config != null && !elsewhere(config, List.of(id)).isEmpty())) {
                     Optional.ofNullable(byId.put(id, server.withId(id))).ifPresent(duplicates::add);
                 } else {
                     duplicates.add(server.withId(id));
@@ -238,6 +239,16 @@ final class RunningMembers {
         return reported == null
                 ? membership(id).filter(members -> members.version() != 0).isPresent()
                 : reported;
+    }
+
+    /**
+     * Returns whether a reconfiguration has changed the membership. A read-only or generated {@code zoo.cfg} then still has the old lines, with
+     * which an emptied member could start an ensemble of its own.
+     */
+    boolean wereReconfigured() {
+        return byId.values().stream()
+                .flatMap(server -> server.report().config().stream())
+                .anyMatch(config -> Zxid.counter(config.version()) != 0);
     }
 
     boolean isDamaged(long id) {

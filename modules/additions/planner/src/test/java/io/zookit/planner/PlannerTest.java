@@ -321,6 +321,37 @@ class PlannerTest {
     }
 
     @Test
+    void anEmptiedMemberGetsTheLinesOfAReconfiguration() {
+        reconfigEnabled = true;
+        lines = THREE + "\nversion=100000005";
+        serving(1, 10, 2, 3);
+        waiting(1, CONFLICT_WITH_LEADER);
+        String keepMember = "stop 23, move_data 23, set_lines 23, start 23; keeps 1";
+        assertPlans("stop 1, resync 1, start 1; keeps 2", keepMember);
+        reports.get(1).set(Field.DIGEST, Digest.MISMATCH);
+        assertPlans("stop 1, move_data 1, set_lines 1, start 1; keeps 2", keepMember);
+    }
+
+    @Test
+    void aStandaloneCopyDoesNotReplaceAMemberBehindNat() {
+        serving(1, 10, 1, 2, 3);
+        reports.get(2).config("server.3=private:2888:3888");
+        network.reports.put(
+                "copy",
+                MemberStatus.builder()
+                        .set(Field.STATE, MemberState.SERVING)
+                        .set(Field.ROLE, Role.STANDALONE)
+                        .set(Field.FORMER_ID, 3)
+                        .set(Field.FORK, Fork.NONE)
+                        .build());
+        assertPlans("stop_duplicate 3");
+        assertEquals(List.of("copy:2181"), step(0, RemedyAction.STOP_DUPLICATE).lines());
+        assertEquals(
+                List.of("copy:2181 is a standalone server, not a member. It has the data of server 3."),
+                status().problems());
+    }
+
+    @Test
     void emptiedMembersWouldWaitForAVoterThatIsDown() {
         waiting(1, CONFLICT_WITHOUT_LEADER);
         waiting(2, CONFLICT_WITHOUT_LEADER).set(Field.ZNODES, 20);

@@ -156,10 +156,11 @@ final class Findings {
         switch (member.state()) {
             case SERVING -> {
                 if (report.is(Field.ROLE, Role.STANDALONE) && !member.leads()) {
-                    problems.add("is a standalone server, not a member");
+                    Long formerId = report.get(Field.FORMER_ID);
+                    problems.add("is a standalone server, not a member"
+                            + (formerId == null ? "" : ". It has the data of server " + formerId));
                 } else if (member.voter() && report.is(Field.ROLE, Role.OBSERVER)) {
                     problems.add("is a voter in the leader's membership, but runs as an observer");
-
                 } else if (leader != null && !member.inQuorum()) {
                     problems.add(
                             report.is(Field.ROLE, Role.LEADER)
