@@ -133,15 +133,12 @@ public final class PluginDefaults {
                 entry != null
                         && entry.value().equals("org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
             case ALWAYS -> true;
-            case ADMIN_SELECTED ->
-                MonitoringKey.ADMIN_ENABLE_SERVER.flag(config)
-                        || listsAdmin(config, "management")
-                        || listsAdmin(config, "metrics");
+            case ADMIN_SELECTED -> MonitoringKey.ADMIN_ENABLE_SERVER.flag(config) || listsAdmin(config);
         };
     }
 
-    private static boolean listsAdmin(Config config, String kind) {
-        for (String id : selection(config, kind).value().split(",", -1)) {
+    private static boolean listsAdmin(Config config) {
+        for (String id : selection(config, "management").value().split(",", -1)) {
             if (id.trim().equals("admin")) {
                 return true;
             }

@@ -54,7 +54,7 @@ class ManagementPluginsTest {
         }
 
         public List<Setting> settings() {
-            return List.of(new Setting("port", "0", "The port."));
+            return List.of(new Setting("port", "0", "The port."), Setting.standard("forceHttps", "admin.forceHttps"));
         }
 
         public void start(WatchedServer given) {
@@ -123,6 +123,7 @@ class ManagementPluginsTest {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("plugin.metrics", "admin")
+                .set("metrics.admin.port", "1")
                 .set("metrics.admin.forceHttps", "true")
                 .build();
         PluginAssembler assembly =
@@ -130,7 +131,8 @@ class ManagementPluginsTest {
         assembly.assemble(PluginSource.instances(new Management("admin")));
         String errors = Problem.errorsOf(assembly.problems()).toString();
         assertTrue(errors.contains("plugin.metrics=admin"), errors);
-        assertTrue(errors.contains("Did you mean management.admin.forceHttps?"), errors);
+        assertTrue(errors.contains("Did you mean management.admin.port?"), errors);
+        assertTrue(errors.contains("Did you mean admin.forceHttps?"), errors);
     }
 
     @Test

@@ -70,16 +70,20 @@ public final class SettingKeys {
                 .toList();
     }
 
+    private Optional<String> standardKey(PluginName plugin, String name) {
+        return chosen.getOrDefault(plugin, List.of()).stream()
+                .filter(setting -> setting.isStandard() && setting.name().equals(name))
+                .map(setting -> setting.aliases().get(0))
+                .findFirst();
+    }
+
     private void checkSetting(ConfigEntry entry, PluginName plugin, String name) {
         String prefix = plugin.kind().word() + ".";
         if (chosen.containsKey(plugin)) {
             List<String> names = namesOf(plugin);
             if (!names.contains(name)) {
-                String hint = chosen.get(plugin).stream()
-                        .filter(setting -> setting.name().equals(name))
-                        .map(standard ->
-                                " Use the standard key " + standard.aliases().get(0) + ".")
-                        .findFirst()
+                String hint = standardKey(plugin, name)
+                        .map(key -> " Use the standard key " + key + ".")
                         .or(() -> NearestName.of(name, names).map(near -> " Did you mean " + plugin.key(near) + "?"))
                         .orElse(names.isEmpty() ? " It has none." : " It has " + String.join(", ", names) + ".");
                 problems.add(Problem.error(entry, "the plugin " + plugin + " has no such setting." + hint));
@@ -95,7 +99,7 @@ public final class SettingKeys {
                     .map(near -> prefix + near + "." + name)
                     .or(() -> installed.stream()
                             .filter(each -> each.id().equals(plugin.id()))
-                            .map(each -> each.key(name))
+                            .map(each -> standardKey(each, name).orElse(each.key(name)))
                             .min(Comparator.naturalOrder()))
                     .map(key -> " Did you mean " + key + "?")
                     .orElse("");
