@@ -70,7 +70,11 @@ public record DirectoryInventory(
         Map<String, List<Path>> paths = new TreeMap<>();
         Set<String> converted = new TreeSet<>();
         for (String storage : storages) {
-            List<Path> entries = ownership.pathsAmong(all, storage, isFlat);
+            boolean isAbsent = isFlat
+                    && storage.equals(StoredData.FILES)
+                    && !ownership.recordedOwner().equals(Optional.of(storage))
+                    && folders.stream().noneMatch(folder -> folder.storage().equals(storage) && folder.isUsed());
+            List<Path> entries = isAbsent ? List.of() : ownership.pathsAmong(all, storage, isFlat);
             paths.put(storage, entries);
             if (entries.stream()
                     .anyMatch(entry -> Files.exists(

@@ -101,13 +101,13 @@ public record MisplacedData(String storage, boolean isEncoded) {
      * it.
      */
     private boolean hasDataInPlace(Config config) throws IOException {
+        boolean mayBeFlat = !MapdbLayout.INNER.existsIn(Directories.of(config));
         for (Path root : Directories.of(config)) {
             for (Path parent : List.of(root, root.resolve(storage))) {
+                Predicate<String> names = mayBeFlat && parent.equals(root) ? name -> true : MAPDB_NAME.negate();
                 if (hasData(MapdbLayout.INNER.folder(root), MAPDB_NAME)
                         || hasData(parent.resolve(MapdbLayout.FOLDER), MAPDB_NAME)
-                        || (!MapdbLayout.INNER.existsIn(Directories.of(config))
-                                && hasData(MapdbLayout.FLAT.folder(root), MAPDB_NAME))
-                        || hasData(parent.resolve(StoredData.APACHE_FOLDER), MAPDB_NAME.negate())) {
+                        || hasData(parent.resolve(StoredData.APACHE_FOLDER), names)) {
                     return true;
                 }
             }

@@ -160,10 +160,11 @@ final class MapdbStorage extends StorageOnDisk {
 
     private void markLayout(Path directory) {
         try {
-            if (!disk.list(directory).contains("value." + LAYOUT)) {
-                new ValueFiles(disk, directory, Set.of()).put(LAYOUT, "flat".getBytes(StandardCharsets.US_ASCII));
+            ValueFiles values = new ValueFiles(disk, directory, Set.of());
+            if (values.get(LAYOUT) == null) {
+                values.put(LAYOUT, "flat".getBytes(StandardCharsets.US_ASCII));
             }
-        } catch (IOException | StorageException failure) {
+        } catch (StorageException failure) {
             // A server must also start on a full disk. The headers of its files then show the layout.
             LOGGER.warn("Cannot record the layout of {} until the next startup: {}", directory, failure.getMessage());
         }
