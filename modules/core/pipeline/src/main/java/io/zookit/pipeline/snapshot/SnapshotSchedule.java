@@ -78,6 +78,9 @@ final class SnapshotSchedule {
 
     private long nextFileCheckMillis = Long.MIN_VALUE;
 
+    /** Whether a check of the files has been skipped because it was too soon. */
+    private boolean isFileCheckPending;
+
     /**
      * @param usesBlocks whether the newest snapshot consists of blocks, which load faster
      * @param needsTooManyFiles whether a restart needs more log files than a cleanup job keeps
@@ -118,7 +121,8 @@ final class SnapshotSchedule {
     /** Returns why the log files from before the newest snapshot need another one. */
     private Reason reasonFromOldFiles(long nowMillis) {
         boolean mustWait = isIncomplete ? nowMillis - RETRY_PAUSE_MILLIS < startedMillis : loggedTransactions() == 0;
-        if (mustWait || nowMillis < nextFileCheckMillis) {
+        isFileCheckPending = !mustWait && nowMillis < nextFileCheckMillis;
+        if (mustWait || isFileCheckPending) {
             return Reason.NONE;
         }
         nextFileCheckMillis = nowMillis + FILE_CHECK_MILLIS;
@@ -130,6 +134,12 @@ final class SnapshotSchedule {
         return policy.boundsLogFiles() && needsTooManyFiles.getAsBoolean() && disk.hasRoomForEarlySnapshot()
                 ? Reason.LOG_FILES
                 : Reason.NONE;
+    }
+
+    /** Returns when {@link #reason} must be called again, because the last write before a pause may have added a log file. */
+    long nextDeadlineMillis(long nowMillis) {
+        boolean isAwaited = policy.boundsLogFiles() && isFileCheckPending && nowMillis < nextFileCheckMillis;
+        return isAwaited ? nextFileCheckMillis : Long.MAX_VALUE;
     }
 
     /** Like {@link #reason}, but considers only the log since the start of the newest snapshot. */

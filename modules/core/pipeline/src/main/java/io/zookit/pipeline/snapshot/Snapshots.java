@@ -481,14 +481,14 @@ public final class Snapshots implements AutoCloseable {
                 || SnapshotPolicy.hasOutgrown(schedule.loggedBytes(), state.snapshotBytes());
     }
 
-    /** Returns when the traversal or the delayed requests resume, in milliseconds of the monotonic clock. */
+    /** Returns when a snapshot may start, or the traversal or the delayed requests resume, in milliseconds of the monotonic clock. */
     public long nextDeadlineMillis(long nowMillis) {
         long resume =
                 run != null && nowMillis < throttle.nextSliceMillis() ? throttle.nextSliceMillis() : Long.MAX_VALUE;
         LearnerSnapshot currentStream = stream;
         long stallMillis = currentStream == null ? Long.MAX_VALUE : currentStream.deadlineMillis();
-        long rollMillis = due == null ? Long.MAX_VALUE : due.deadlineMillis();
-        return Math.min(Math.min(resume, stallMillis), Math.min(rollMillis, backpressure.deadlineMillis()));
+        long startMillis = due == null ? schedule.nextDeadlineMillis(nowMillis) : due.deadlineMillis();
+        return Math.min(Math.min(resume, stallMillis), Math.min(startMillis, backpressure.deadlineMillis()));
     }
 
     /**

@@ -77,6 +77,21 @@ class SnapshotScheduleTest {
         assertEquals(Reason.NONE, schedule.reason(0));
     }
 
+    @Test
+    void aLogFileThatTheLastWriteHasAddedIsNoticedWithoutAnotherRequest() {
+        SnapshotPolicy policy = SnapshotPolicy.byGrowth(100).withBoundedLogFiles(true);
+        SnapshotSchedule schedule = new SnapshotSchedule(
+                state, log, policy, Volume.LARGE, () -> false, () -> log.transactions() > 1, new Random(1));
+        log.add(100);
+        assertEquals(Reason.NONE, schedule.reason(0));
+        assertEquals(Long.MAX_VALUE, schedule.nextDeadlineMillis(0));
+
+        log.add(100);
+        assertEquals(Reason.NONE, schedule.reason(1));
+        assertEquals(250, schedule.nextDeadlineMillis(1));
+        assertEquals(Reason.LOG_FILES, schedule.reason(250));
+    }
+
     @ParameterizedTest
     @CsvSource({"true, LOG_REOPENED", "false, NONE"})
     void aTruncationCountsAsARestart(boolean afterRestart, Reason expected) {
