@@ -10,13 +10,15 @@ import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.status.ActivePlugin;
+import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
+import io.zookit.storage.StorageStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,13 +213,12 @@ final class ServerRuntimeInfo implements RuntimeInfo {
         return bytesBelow(files(config.dataLogDir()));
     }
 
-    /** Returns the storage's own subdirectory, because tools look for the files directly in the reported path. */
+    /** Returns a standard storage's own subdirectory, because tools look for the files directly in the reported path. */
     private Path files(Path directory) {
-        try {
-            return StoredData.folder(directory.toAbsolutePath(), StorageSelection.name(config));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(directory + " cannot be read", unreadable);
-        }
+        Path folder = new StorageStack(config).folder(directory.toAbsolutePath());
+        boolean isStandard =
+                StorageOwnership.isStandard(StorageSelection.format(config).get(0));
+        return isStandard && Files.isDirectory(folder) ? folder : directory.toAbsolutePath();
     }
 
     private long bytesBelow(Path directory) {

@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.config.Config;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.server.RawClient.Frame;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StoredData;
 import io.zookit.wire.JuteWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -278,7 +279,8 @@ class DurabilityTest {
 
     /** Lists only the names. Files.walk would stat each file, and files may be deleted at any time. */
     private long countFiles(String prefix) throws IOException {
-        try (Stream<Path> files = Files.list(StoredData.folder(directory, "mapdb"))) {
+        try (Stream<Path> files = Files.list(
+                MapdbLayout.of(Config.builder().dataDir(directory).build()).folder(directory))) {
             return files.filter(file -> file.getFileName().toString().matches(prefix + "[0-9a-f]{16}"))
                     .count();
         }

@@ -1,9 +1,7 @@
 package io.zookit.storage;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -35,29 +33,6 @@ public final class StoredData {
 
     /** A plugin's id and format version. An operator's {@code backup-1} has that form too, so it proves nothing. */
     private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)-[0-9]{1,3}");
-
-    /**
-     * Returns a storage's subdirectory of a data directory, or the data directory itself if there is none. If there are
-     * several format versions, returns the newest.
-     *
-     * @param storage the id of the storage
-     * @throws IOException if the directory cannot be read
-     */
-    public static Path folder(Path directory, String storage) throws IOException {
-        if (storage.equals(MAPDB) && MapdbLayout.INNER.existsIn(List.of(directory))) {
-            return MapdbLayout.INNER.folder(directory);
-        }
-        if (storage.equals(MAPDB) && MapdbLayout.isFlat(List.of(directory))) {
-            return MapdbLayout.FLAT.folder(directory);
-        }
-        // The list is sorted by name, so a stable sort by length puts the highest version number last.
-        return Directories.list(directory).stream()
-                .filter(folder -> StoredData.storageOf(folder).equals(storage) && Files.isDirectory(folder))
-                .filter(folder -> isStandardFolder(folder) || !StorageOwnership.isStandard(storage))
-                .sorted(Comparator.comparing(folder -> folder.toString().length()))
-                .reduce((earlier, later) -> later)
-                .orElse(directory);
-    }
 
     private StoredData() {}
 
