@@ -53,7 +53,9 @@ public record FolderContent(
         boolean hasValues = false;
         for (String name : names) {
             long zxid = StoredData.zxidOf(name);
-            if (zxid >= 0 && (!isShared || MapdbLayout.owns(folder, name, hasFlatValue) == isMapdb)) {
+            if (zxid >= 0
+                    && !isArchivedSnapshot(name, names)
+                    && (!isShared || MapdbLayout.owns(folder, name, hasFlatValue) == isMapdb)) {
                 newest = Math.max(newest, zxid);
                 hasLog = hasLog || name.startsWith("log.");
             }
@@ -61,6 +63,20 @@ public record FolderContent(
         }
         return new FolderContent(
                 folder, storage, newest, hasLog, hasValues, !isMapdb && names.contains("acceptedEpoch"), true);
+    }
+
+    /**
+     * Returns whether a job has compressed an older snapshot of {@code mapdb}, which then has a name of ZooKeeper's format. Without a newer
+     * snapshot, it may be the only copy of the data, and must not be ignored.
+     */
+    private static boolean isArchivedSnapshot(String name, List<String> names) {
+        int length = "snapshot.".length() + MapdbLayout.ZXID_DIGITS;
+        return name.startsWith("snapshot.0")
+                && name.lastIndexOf('.') == length
+                && names.stream()
+                        .anyMatch(other -> other.length() == length
+                                && other.startsWith("snapshot.0")
+                                && other.compareTo(name) > 0);
     }
 
     /** Lists the folders of the standard storages in a data directory, and those named {@code ID-VERSION} with data of certain plugins. */

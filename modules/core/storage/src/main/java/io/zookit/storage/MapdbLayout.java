@@ -28,7 +28,7 @@ public enum MapdbLayout {
     /** The value that the storage writes to each {@code version-2} of the flat layout. A backup by names lacks it. */
     static final String FLAT_VALUE = "value.layout";
 
-    private static final int ZXID_DIGITS = 16;
+    static final int ZXID_DIGITS = 16;
 
     private final String path;
 

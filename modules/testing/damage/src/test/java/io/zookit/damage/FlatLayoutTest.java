@@ -11,12 +11,15 @@ import io.zookit.server.DataDirectoryException;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +160,24 @@ class FlatLayoutTest {
     }
 
     @Test
+    void aCompressedSnapshotIsIgnoredOnlyBesideANewerOne() throws IOException {
+        Server server = filled(filledIn(MapdbLayout.FLAT), znodes);
+        List<Path> snapshots = StoredData.files(server.dataDir.resolve("version-2"));
+        compress(snapshots.get(0));
+        assertServesEverything(server);
+
+        compress(snapshots.get(1));
+        assertThrows(DataDirectoryException.class, server::start);
+    }
+
+    private static void compress(Path file) throws IOException {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(Path.of(file + ".gz")))) {
+            Files.copy(file, out);
+        }
+        Files.delete(file);
+    }
+
+    @Test
     void zooKeepersFilesCanBeCopiedToAServerThatHasStartedEmpty() throws IOException {
         Server server = server("server", Layout.MAPDB_SPLIT).set("plugin.storage", null);
         server.start().stop();
@@ -207,6 +228,9 @@ class FlatLayoutTest {
         DirectoryImage before = server.image();
         server.tool("convert", "--flatten").expect(3, "is a mount point or a symbolic link");
         before.assertUnchanged(server.dataDir);
+        filled(server("files", Layout.FILES), new Znodes())
+                .tool("convert", "--flatten")
+                .expect(2, "only to mapdb");
         server("encrypted", Layout.ENCRYPTED).tool("convert", "--flatten").expect(2, "only to mapdb");
     }
 

@@ -58,7 +58,7 @@ public final class ConvertCommand extends ToolCommand {
         if (flatten == (to != null)) {
             throw invalid(flatten ? "--flatten cannot be combined with TO" : "Missing required parameter: 'TO'");
         }
-        DataLocation target = DataLocation.parseTarget(to == null ? from : to, context);
+        DataLocation target = to == null ? DataLocation.parse(from, context) : DataLocation.parseTarget(to, context);
         if (flatten && !target.storage().equals(StoredData.MAPDB)) {
             throw new ToolException("--flatten applies only to mapdb, not to " + target.storage(), ExitCodes.INVALID);
         }
