@@ -26,10 +26,14 @@ final class MigrationNotes {
     }
 
     static List<Problem> of(Config config) {
+        return of(config, storagesWithData(config));
+    }
+
+    private static List<Problem> of(Config config, Set<String> storagesWithData) {
         MigrationNotes found = new MigrationNotes(config);
         found.addAdminServerNotes();
         found.addTlsNotes();
-        found.addSessionNotes();
+        found.addSessionNotes(storagesWithData);
         found.addFailoverNotes();
         found.addLimitNotes();
         found.addVersion310Notes();
@@ -49,7 +53,7 @@ final class MigrationNotes {
         if (isMigrated) {
             return List.of();
         }
-        List<Problem> notes = of(config);
+        List<Problem> notes = of(config, storages);
         boolean hasZooKeeperData = storages.contains(StoredData.FILES);
         return verbose || hasZooKeeperData || notes.isEmpty()
                 ? notes
@@ -89,8 +93,8 @@ final class MigrationNotes {
         }
     }
 
-    private void addSessionNotes() {
-        if (config.mode() == Mode.STANDALONE && storagesWithData(config).contains(StoredData.FILES)) {
+    private void addSessionNotes(Set<String> storagesWithData) {
+        if (config.mode() == Mode.STANDALONE && storagesWithData.contains(StoredData.FILES)) {
             add(
                     "a standalone server derives session passwords from a secret, so the sessions of ZooKeeper expire at the migration");
         }
