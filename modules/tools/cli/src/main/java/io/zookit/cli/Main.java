@@ -203,6 +203,11 @@ public final class Main implements ToolContext {
             CommandLine command = invalid.getCommandLine();
             command.getErr().println(Escapes.controls(String.valueOf(invalid.getMessage())));
             UnmatchedArgumentException.printSuggestions(invalid, command.getErr());
+            if (invalid instanceof UnmatchedArgumentException unmatched
+                    && !unmatched.isUnknownOption()
+                    && command.getCommandSpec().findOption("--server") != null) {
+                command.getErr().println("To name servers, use --server.");
+            }
             command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help.");
             command.getErr().flush();
             return command.getCommandSpec().exitCodeOnInvalidInput();

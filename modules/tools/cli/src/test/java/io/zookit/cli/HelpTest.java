@@ -40,5 +40,6 @@ class HelpTest {
         assertEquals(2, run(3, "status", "--timeout", "soon").size());
         assertTrue(run(2, "backup", "zk1:2181", "nightly").get(0).contains("nightly"));
         assertTrue(run(2, "slow", "zk1").get(0).contains("zk1"));
+        assertEquals("To name servers, use --server.", run(2, "slow", "zk1").get(1));
     }
 }
