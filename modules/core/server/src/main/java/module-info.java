@@ -24,6 +24,6 @@ module io.zookit.server {
             io.zookit.cli;
     exports io.zookit.server.local to
             io.zookit.cli;
-    exports io.zookit.server.repair to
+    exports io.zookit.server.data to
             io.zookit.cli;
 }

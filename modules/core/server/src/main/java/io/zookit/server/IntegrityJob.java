@@ -7,7 +7,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
 import io.zookit.jobs.JobRunner;
 import io.zookit.node.Node;
-import io.zookit.server.repair.StorageFolders;
+import io.zookit.server.data.StorageFolders;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
-import io.zookit.server.repair.UnencodedData;
+import io.zookit.server.data.UnencodedData;
 import io.zookit.storage.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;

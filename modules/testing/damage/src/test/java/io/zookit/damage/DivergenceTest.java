@@ -8,7 +8,7 @@ import io.zookit.cli.ToolRun;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.ports.Ports;
-import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.server.data.SetAsideDirectories;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;

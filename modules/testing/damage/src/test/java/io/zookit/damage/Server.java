@@ -12,7 +12,7 @@ import io.zookit.kernel.Surroundings;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.Zxid;
 import io.zookit.ports.Ports;
-import io.zookit.server.repair.DataDirectory;
+import io.zookit.server.data.DataDirectory;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;

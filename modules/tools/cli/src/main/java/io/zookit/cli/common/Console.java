@@ -1,7 +1,7 @@
 package io.zookit.cli.common;
 
 import io.zookit.model.Escapes;
-import io.zookit.server.repair.OpenData;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;

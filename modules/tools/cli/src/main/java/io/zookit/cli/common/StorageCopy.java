@@ -1,7 +1,7 @@
 package io.zookit.cli.common;
 
 import io.zookit.config.Config;
-import io.zookit.server.repair.OpenData;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;

@@ -10,7 +10,7 @@ import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.config.keys.MonitoringKey;
 import io.zookit.config.keys.SecurityKey;
-import io.zookit.server.repair.ShadowRecord;
+import io.zookit.server.data.ShadowRecord;
 import io.zookit.storage.StorageSelection;
 import io.zookit.wire.Endpoint;
 import java.io.ByteArrayInputStream;

@@ -10,7 +10,7 @@ import io.zookit.config.keys.NetworkKey;
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.server.ServerHeap;
-import io.zookit.server.repair.ShadowRecord;
+import io.zookit.server.data.ShadowRecord;
 import io.zookit.spi.MemoryBudget;
 import java.io.File;
 import java.io.PrintWriter;

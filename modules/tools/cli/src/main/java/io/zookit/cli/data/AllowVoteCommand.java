@@ -3,7 +3,7 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolCommand;
-import io.zookit.server.repair.CreatedFiles;
+import io.zookit.server.data.CreatedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import picocli.CommandLine.Command;

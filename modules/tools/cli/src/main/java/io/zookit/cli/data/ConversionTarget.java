@@ -4,7 +4,7 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.kernel.StartException;
-import io.zookit.server.repair.OpenData;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.DirectoryInventory;

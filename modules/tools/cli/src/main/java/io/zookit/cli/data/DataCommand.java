@@ -5,7 +5,7 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
-import io.zookit.server.repair.OpenData;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Zxid;
-import io.zookit.server.repair.DataReplacement;
+import io.zookit.server.data.DataReplacement;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.subtree.Plural;

@@ -12,7 +12,7 @@ import io.zookit.integrity.Damage.Cost;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.model.Zxid;
 import io.zookit.persistence.Recovery;
-import io.zookit.server.repair.UnencodedData;
+import io.zookit.server.data.UnencodedData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;

@@ -5,7 +5,7 @@ import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.Zxid;
 import io.zookit.persistence.Recovery;
-import io.zookit.server.repair.FileOwner;
+import io.zookit.server.data.FileOwner;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.LoggedTxn;

@@ -5,7 +5,7 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
-import io.zookit.server.repair.OpenData;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;

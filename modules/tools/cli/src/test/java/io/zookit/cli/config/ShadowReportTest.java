@@ -9,7 +9,7 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.cli.config.ShadowReport.Verdict;
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
-import io.zookit.server.repair.ShadowRecord;
+import io.zookit.server.data.ShadowRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -12,7 +12,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.server.repair.OpenData;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageComparison;

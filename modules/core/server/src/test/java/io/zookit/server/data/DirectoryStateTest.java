@@ -1,4 +1,4 @@
-package io.zookit.server.repair;
+package io.zookit.server.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

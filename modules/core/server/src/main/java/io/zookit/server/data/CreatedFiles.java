@@ -1,4 +1,4 @@
-package io.zookit.server.repair;
+package io.zookit.server.data;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.zookit.server.repair;
+package io.zookit.server.data;
 
 import io.zookit.config.Config;
 import io.zookit.operator.HistoryJobs;

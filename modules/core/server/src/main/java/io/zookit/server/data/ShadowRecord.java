@@ -1,4 +1,4 @@
-package io.zookit.server.repair;
+package io.zookit.server.data;
 
 import io.zookit.storage.Directories;
 import java.io.IOException;
