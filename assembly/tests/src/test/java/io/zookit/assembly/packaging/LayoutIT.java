@@ -80,6 +80,7 @@ class LayoutIT {
                         "io.zookit.operation",
                         "io.zookit.persistence",
                         "io.zookit.pipeline",
+                        "io.zookit.planner",
                         "io.zookit.recipes",
                         "io.zookit.relay",
                         "io.zookit.sasl",
