@@ -31,6 +31,9 @@ final class SynchronizationChecker implements Checker {
     private boolean wasWiped;
     private final Set<Long> discarded = new HashSet<>();
 
+    /** The servers whose discard has not been reported yet. A save that precedes it is reported after the log is gone. */
+    private final Set<Long> discarding = new HashSet<>();
+
     /** The epoch that each server saved last. */
     private final Map<Long, Long> entered = new HashMap<>();
 
@@ -80,7 +83,18 @@ final class SynchronizationChecker implements Checker {
     public void givesUpAfter(ServerView server, long zxid) {
         if (zxid == 0) {
             discarded.add(server.id());
+            discarding.add(server.id());
         }
+    }
+
+    @Override
+    public void started(ServerView server) {
+        discarding.remove(server.id());
+    }
+
+    @Override
+    public void truncated(ServerView server, long zxid) {
+        discarding.remove(server.id());
     }
 
     @Override
@@ -115,7 +129,7 @@ final class SynchronizationChecker implements Checker {
         boolean isNew = before == null || before != current;
         // Before the save is reported, the server may have discarded a history without writes, which keeps the epochs.
         boolean hasDiscarded = isNew
-                && server.storage().isUnsynced()
+                && (server.storage().isUnsynced() || discarding.contains(server.id()))
                 && server.storage().lastZxid() == 0
                 && discarded.contains(server.id());
         if (isNew
