@@ -120,7 +120,11 @@ record DataPlans(RunningMembers members) {
             members.membership(id)
                     .map(members::withAddresses)
                     .ifPresent(lines -> plan.setLines(
-                            others.stream().filter(lines.servers()::containsKey).toList(), lines, members));
+                            others.stream()
+                                    .filter(other -> lines.servers().containsKey(other))
+                                    .toList(),
+                            lines,
+                            members));
         }
         return plan.on(others, START).build();
     }
