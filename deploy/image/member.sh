@@ -75,7 +75,7 @@ pod_command() (
   ZOOBINDIR="$bin"
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   . "$bin/zkEnv.sh" >&2 < /dev/null
-  select_jars zookit-launchers zookit-json jackson-core
+  select_jars zookit-launchers zookit-wire zookit-json jackson-core
   exec "$JAVA" -Xmx16m -XX:+UseSerialGC -Xint -XX:-UsePerfData -Xlog:disable -cp "$classpath" io.zookit.launchers.PodMain "$@"
 )
 
