@@ -25,18 +25,18 @@
         <module>modules/api/spi</module>
         <module>modules/lib/wire</module>
         <module>modules/lib/zab</module>
-        <module>modules/lib/ensemble</module>
+        <module>modules/lib/replication</module>
         <module>modules/lib/disk</module>
         <module>modules/lib/jobs</module>
         <module>modules/lib/json</module>
-        <module>modules/lib/snapshot</module>
+        <module>modules/lib/snapshot-format</module>
         <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
         <module>modules/lib/export</module>
         <module>modules/lib/tls</module>
         <module>modules/lib/sasl</module>
         <module>modules/lib/http</module>
-        <module>modules/lib/status</module>
+        <module>modules/lib/health</module>
         <module>modules/core/kernel</module>
         <module>modules/core/config</module>
         <module>modules/core/server</module>
@@ -45,9 +45,9 @@
         <module>modules/core/tree</module>
         <module>modules/core/watch</module>
         <module>modules/core/session</module>
-        <module>modules/core/storage</module>
+        <module>modules/core/storage-host</module>
         <module>modules/core/integrity</module>
-        <module>modules/core/persistence</module>
+        <module>modules/core/snapshotting</module>
         <module>modules/core/monitoring</module>
         <module>modules/additions/session-moves</module>
         <module>modules/additions/diagnostics</module>
@@ -354,7 +354,7 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-snapshot</artifactId>
+                <artifactId>zookit-snapshot-format</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -399,7 +399,7 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-status</artifactId>
+                <artifactId>zookit-health</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -439,12 +439,12 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-persistence</artifactId>
+                <artifactId>zookit-snapshotting</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-storage</artifactId>
+                <artifactId>zookit-storage-host</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -454,7 +454,7 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-ensemble</artifactId>
+                <artifactId>zookit-replication</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -25,7 +25,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-snapshot</artifactId>
+            <artifactId>zookit-snapshot-format</artifactId>
         </dependency>
     </dependencies>
 

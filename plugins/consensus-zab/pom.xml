@@ -16,7 +16,7 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-ensemble</artifactId>
+            <artifactId>zookit-replication</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -31,7 +31,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-status</artifactId>
+            <artifactId>zookit-health</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>

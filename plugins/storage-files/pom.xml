@@ -20,7 +20,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-snapshot</artifactId>
+            <artifactId>zookit-snapshot-format</artifactId>
         </dependency>
         <dependency>
             <groupId>io.airlift</groupId>

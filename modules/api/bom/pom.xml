@@ -59,7 +59,7 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-snapshot</artifactId>
+                <artifactId>zookit-snapshot-format</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -149,12 +149,12 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-persistence</artifactId>
+                <artifactId>zookit-snapshotting</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-storage</artifactId>
+                <artifactId>zookit-storage-host</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -169,7 +169,7 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-status</artifactId>
+                <artifactId>zookit-health</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -234,7 +234,7 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-ensemble</artifactId>
+                <artifactId>zookit-replication</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -29,7 +29,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage</artifactId>
+            <artifactId>zookit-storage-host</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

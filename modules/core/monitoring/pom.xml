@@ -33,7 +33,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-status</artifactId>
+            <artifactId>zookit-health</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

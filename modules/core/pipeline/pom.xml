@@ -53,7 +53,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-persistence</artifactId>
+            <artifactId>zookit-snapshotting</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

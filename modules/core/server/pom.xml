@@ -21,7 +21,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-status</artifactId>
+            <artifactId>zookit-health</artifactId>
         </dependency>
         <!-- The additions. An application may exclude any of them. -->
         <dependency>
@@ -54,7 +54,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage</artifactId>
+            <artifactId>zookit-storage-host</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -17,7 +17,7 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-status</artifactId>
+            <artifactId>zookit-health</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

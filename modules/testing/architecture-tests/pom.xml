@@ -76,7 +76,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-snapshot</artifactId>
+            <artifactId>zookit-snapshot-format</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>
@@ -118,7 +118,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-status</artifactId>
+            <artifactId>zookit-health</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>
@@ -181,14 +181,14 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-persistence</artifactId>
+            <artifactId>zookit-snapshotting</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage</artifactId>
+            <artifactId>zookit-storage-host</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>
@@ -202,7 +202,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-ensemble</artifactId>
+            <artifactId>zookit-replication</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>

@@ -67,7 +67,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-ensemble</artifactId>
+            <artifactId>zookit-replication</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

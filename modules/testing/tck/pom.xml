@@ -25,7 +25,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage</artifactId>
+            <artifactId>zookit-storage-host</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -37,7 +37,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage</artifactId>
+            <artifactId>zookit-storage-host</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
@@ -49,7 +49,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-status</artifactId>
+            <artifactId>zookit-health</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
@@ -69,7 +69,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-persistence</artifactId>
+            <artifactId>zookit-snapshotting</artifactId>
         </dependency>
         <dependency>
             <groupId>info.picocli</groupId>

@@ -5,7 +5,7 @@ module io.zookit.admin {
     requires io.zookit.http;
     requires io.zookit.json;
     requires io.zookit.model;
-    requires io.zookit.snapshot;
+    requires io.zookit.snapshotformat;
     requires io.zookit.spi;
     requires org.slf4j;
     requires static org.jspecify;

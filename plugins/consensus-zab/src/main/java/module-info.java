@@ -1,6 +1,6 @@
 /** The consensus plugin for an ensemble, which runs Zab over TCP. */
 module io.zookit.consensus.zab {
-    requires io.zookit.ensemble;
+    requires io.zookit.replication;
     requires io.zookit.sasl;
     requires io.zookit.spi;
     requires io.zookit.tls;

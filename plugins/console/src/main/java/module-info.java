@@ -8,7 +8,7 @@ module io.zookit.console {
     requires io.zookit.json;
     requires io.zookit.model;
     requires io.zookit.spi;
-    requires io.zookit.status;
+    requires io.zookit.health;
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;

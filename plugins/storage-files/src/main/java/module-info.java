@@ -2,7 +2,7 @@
 module io.zookit.storage.files {
     requires aircompressor;
     requires io.zookit.disk;
-    requires io.zookit.snapshot;
+    requires io.zookit.snapshotformat;
     requires io.zookit.spi;
     // aircompressor uses sun.misc.Unsafe and, as an automatic module, cannot require it.
     requires jdk.unsupported;

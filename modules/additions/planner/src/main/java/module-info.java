@@ -4,11 +4,11 @@
  */
 module io.zookit.planner {
     requires io.zookit.model;
-    requires transitive io.zookit.status;
+    requires transitive io.zookit.health;
     requires static org.jspecify;
 
     exports io.zookit.planner;
 
-    provides io.zookit.status.PlanSource with
+    provides io.zookit.health.PlanSource with
             io.zookit.planner.StatusPlans;
 }

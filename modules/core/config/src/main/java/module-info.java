@@ -10,11 +10,11 @@ module io.zookit.config {
     exports io.zookit.config;
     exports io.zookit.config.internal to
             io.zookit.kernel,
-            io.zookit.storage;
+            io.zookit.storagehost;
     exports io.zookit.config.keys to
             io.zookit.cli,
             io.zookit.gateway,
             io.zookit.kernel,
             io.zookit.server,
-            io.zookit.storage;
+            io.zookit.storagehost;
 }

@@ -8,7 +8,7 @@ module io.zookit.kernel {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.config;
     requires io.zookit.jobs;
-    requires io.zookit.storage;
+    requires io.zookit.storagehost;
     requires org.slf4j;
     requires java.management;
     requires jdk.management;

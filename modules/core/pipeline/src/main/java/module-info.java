@@ -15,7 +15,7 @@ module io.zookit.pipeline {
     requires transitive io.zookit.session;
     requires transitive io.zookit.operation;
     requires transitive io.zookit.integrity;
-    requires transitive io.zookit.persistence;
+    requires transitive io.zookit.snapshotting;
     requires transitive io.zookit.monitoring;
     requires transitive com.lmax.disruptor;
     requires org.slf4j;

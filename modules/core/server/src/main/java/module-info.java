@@ -8,8 +8,8 @@ module io.zookit.server {
     requires io.zookit.pipeline;
     requires io.zookit.session;
     requires io.zookit.spi;
-    requires io.zookit.status;
-    requires io.zookit.storage;
+    requires io.zookit.health;
+    requires io.zookit.storagehost;
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;
@@ -17,7 +17,7 @@ module io.zookit.server {
     requires jdk.management;
     requires static org.jspecify;
 
-    uses io.zookit.status.PlanSource;
+    uses io.zookit.health.PlanSource;
 
     exports io.zookit.server;
     exports io.zookit.server.distribution to

@@ -8,8 +8,8 @@ module io.zookit.simulator {
     requires io.zookit.tree;
     requires io.zookit.session;
     requires io.zookit.integrity;
-    requires io.zookit.ensemble;
-    requires io.zookit.snapshot;
+    requires io.zookit.replication;
+    requires io.zookit.snapshotformat;
     requires io.zookit.zab;
     requires io.zookit.pipeline;
     requires io.zookit.spi;

@@ -3,7 +3,7 @@ module io.zookit.tck {
     requires transitive io.zookit.disk;
     requires transitive io.zookit.spi;
     requires io.zookit.kernel;
-    requires io.zookit.storage;
+    requires io.zookit.storagehost;
     requires io.zookit.wire;
     requires jdk.jdi;
     requires transitive org.junit.jupiter.api;

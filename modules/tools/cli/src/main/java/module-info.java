@@ -5,11 +5,11 @@ module io.zookit.cli {
     requires io.zookit.integrity;
     requires io.zookit.json;
     requires io.zookit.kernel;
-    requires io.zookit.persistence;
+    requires io.zookit.snapshotting;
     requires io.zookit.planner;
-    requires io.zookit.storage;
+    requires io.zookit.storagehost;
     requires io.zookit.server;
-    requires io.zookit.status;
+    requires io.zookit.health;
     requires io.zookit.tree;
     requires io.zookit.subtree;
     requires io.zookit.wire;

@@ -7,7 +7,7 @@ module io.zookit.gateway {
     requires io.zookit.client;
     requires io.zookit.kernel;
     requires io.zookit.relay;
-    requires io.zookit.status;
+    requires io.zookit.health;
     requires io.zookit.wire;
     requires org.slf4j;
     requires static org.jspecify;

@@ -7,7 +7,7 @@ module io.zookit.takeover {
     requires io.zookit.backup;
     requires io.zookit.client;
     requires io.zookit.config;
-    requires io.zookit.status;
+    requires io.zookit.health;
     requires static org.jspecify;
 
     exports io.zookit.takeover;

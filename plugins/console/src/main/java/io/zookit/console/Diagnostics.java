@@ -1,11 +1,11 @@
 package io.zookit.console;
 
+import io.zookit.health.Fields;
+import io.zookit.health.LoadQueries;
+import io.zookit.health.QueryException;
+import io.zookit.health.SessionId;
+import io.zookit.health.SessionQueries;
 import io.zookit.model.Zxid;
-import io.zookit.status.Fields;
-import io.zookit.status.LoadQueries;
-import io.zookit.status.QueryException;
-import io.zookit.status.SessionId;
-import io.zookit.status.SessionQueries;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

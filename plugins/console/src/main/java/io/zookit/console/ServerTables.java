@@ -1,12 +1,12 @@
 package io.zookit.console;
 
+import io.zookit.health.SessionFilter;
 import io.zookit.model.Zxid;
 import io.zookit.spi.metrics.CallerAccess;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.Sample;
 import io.zookit.spi.metrics.WatchedServer;
-import io.zookit.status.SessionFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -224,7 +224,7 @@ class OptionalPartsIT {
         assertEquals(
                 List.of(),
                 loaded.stream()
-                        .filter(line -> line.matches("io\\.zookit\\.(member|zab|ensemble)\\..*"))
+                        .filter(line -> line.matches("io\\.zookit\\.(member|zab|replication)\\..*"))
                         .toList());
     }
 

@@ -2,11 +2,11 @@ package io.zookit.diagnostics;
 
 import io.zookit.diagnostics.Usage.By;
 import io.zookit.diagnostics.Usage.Share;
+import io.zookit.health.Subtrees;
 import io.zookit.monitoring.admin.ChunkedResult;
 import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.metrics.CommandAnswer;
-import io.zookit.status.Subtrees;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

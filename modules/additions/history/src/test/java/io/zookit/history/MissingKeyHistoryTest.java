@@ -9,7 +9,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.StorageAdapters;
+import io.zookit.storagehost.StorageAdapters;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -12,10 +12,10 @@ import static io.zookit.planner.RemedyAction.STOP;
 import static io.zookit.planner.RemedyAction.WAIT;
 import static io.zookit.planner.RunningMembers.without;
 
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.MemberStatus.Digest;
-import io.zookit.status.MemberStatus.Field;
-import io.zookit.status.MemberStatus.Integrity;
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.MemberStatus.Digest;
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Integrity;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.zookit.planner;
 
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.Collection;

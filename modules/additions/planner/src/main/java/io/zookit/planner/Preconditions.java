@@ -1,6 +1,6 @@
 package io.zookit.planner;
 
-import io.zookit.status.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

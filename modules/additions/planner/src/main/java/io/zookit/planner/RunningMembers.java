@@ -1,13 +1,13 @@
 package io.zookit.planner;
 
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MemberStatus.Field;
-import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Fork;
 import io.zookit.wire.ServerLine;

@@ -1,7 +1,7 @@
 package io.zookit.planner;
 
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.PlanSource;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.PlanSource;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.planner.EnsembleModel.Host;
 import io.zookit.planner.EnsembleModel.Write;
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.EnsembleStatus.Health;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

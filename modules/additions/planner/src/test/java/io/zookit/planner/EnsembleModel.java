@@ -1,11 +1,11 @@
 package io.zookit.planner;
 
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.Digest;
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MemberStatus.Digest;
-import io.zookit.status.MemberStatus.Field;
-import io.zookit.status.MemberStatus.Role;
 import io.zookit.wire.Fork;
 import io.zookit.wire.WaitReason;
 import java.util.ArrayList;

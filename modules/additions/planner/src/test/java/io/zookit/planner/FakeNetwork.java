@@ -1,13 +1,13 @@
 package io.zookit.planner;
 
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MemberStatus.Field;
-import io.zookit.status.MembershipLookup;
-import io.zookit.status.Network;
-import io.zookit.status.ProbeException;
-import io.zookit.status.StatusCollector;
-import io.zookit.status.WriteCheck;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MembershipLookup;
+import io.zookit.health.Network;
+import io.zookit.health.ProbeException;
+import io.zookit.health.StatusCollector;
+import io.zookit.health.WriteCheck;
 import io.zookit.wire.Endpoint;
 import java.util.HashMap;
 import java.util.List;

@@ -151,7 +151,7 @@ public final class PackagingCheck {
             return codec.codec(context);
         }
         return provider instanceof StorageProvider storage
-                ? io.zookit.storage.StorageAdapters.create(storage, context)
+                ? io.zookit.storagehost.StorageAdapters.create(storage, context)
                 : provider.create(context);
     }
 

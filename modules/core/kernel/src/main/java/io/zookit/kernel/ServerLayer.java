@@ -4,7 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.jobs.Worker;
 import io.zookit.model.Id;
 import io.zookit.spi.PluginProvider;
-import io.zookit.storage.StorageStack;
+import io.zookit.storagehost.StorageStack;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.net.URISyntaxException;
@@ -28,7 +28,7 @@ final class ServerLayer {
             "io.zookit.wire.JuteReader",
             "io.zookit.json.JsonReader",
             "io.zookit.subtree.ZnodeSession",
-            "io.zookit.status.Assessment");
+            "io.zookit.health.Assessment");
 
     private ServerLayer() {}
 

@@ -18,7 +18,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
-import io.zookit.storage.guard.GuardedStorage;
+import io.zookit.storagehost.guard.GuardedStorage;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;

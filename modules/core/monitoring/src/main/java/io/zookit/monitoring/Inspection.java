@@ -1,5 +1,7 @@
 package io.zookit.monitoring;
 
+import io.zookit.health.MemberStatus;
+import io.zookit.health.WaitMessage;
 import io.zookit.model.Id;
 import io.zookit.monitoring.admin.AdminCommand;
 import io.zookit.monitoring.admin.AdminCommands;
@@ -17,8 +19,6 @@ import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Health;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.WaitMessage;
 import io.zookit.wire.Wait;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.zookit.monitoring;
 
+import io.zookit.health.ActivePlugin;
 import io.zookit.monitoring.fourletter.RuntimeFacts;
 import io.zookit.spi.metrics.Metric;
-import io.zookit.status.ActivePlugin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

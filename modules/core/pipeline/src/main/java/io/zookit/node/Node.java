@@ -1,5 +1,6 @@
 package io.zookit.node;
 
+import io.zookit.health.WaitMessage;
 import io.zookit.integrity.DataState;
 import io.zookit.jobs.RunningTask;
 import io.zookit.member.Member;
@@ -11,8 +12,6 @@ import io.zookit.operator.GrantReload;
 import io.zookit.operator.MemberController;
 import io.zookit.operator.OperatorParts;
 import io.zookit.operator.Operators;
-import io.zookit.persistence.DigestComparison;
-import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.Replication;
 import io.zookit.pipeline.RequestPipeline;
@@ -28,10 +27,11 @@ import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnHistory;
+import io.zookit.snapshotting.DigestComparison;
+import io.zookit.snapshotting.Recovery;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.status.WaitMessage;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;

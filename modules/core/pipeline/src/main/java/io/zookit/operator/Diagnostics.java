@@ -1,11 +1,11 @@
 package io.zookit.operator;
 
+import io.zookit.health.QueryException;
 import io.zookit.operation.UserNames;
 import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.stage.reply.RequestObserver;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.metrics.CommandAnswer;
-import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -1,9 +1,9 @@
 package io.zookit.operator;
 
+import io.zookit.health.MemberStatus;
 import io.zookit.member.Member;
 import io.zookit.member.peer.DigestReports;
 import io.zookit.member.peer.StatusAttributes;
-import io.zookit.status.MemberStatus;
 import io.zookit.wire.Wait;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.zookit.operator;
 
+import io.zookit.health.QueryException;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.HistoryAccess;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.storage.StorageArchive;
-import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.zookit.operator;
 
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.Field;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.StorageFacts;
@@ -11,9 +14,6 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.monitor.HeapMonitor;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MemberStatus.Field;
 import io.zookit.tree.Znode;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.StoredValue;

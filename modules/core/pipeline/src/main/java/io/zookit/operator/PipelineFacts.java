@@ -1,5 +1,6 @@
 package io.zookit.operator;
 
+import io.zookit.health.MemberStatus;
 import io.zookit.integrity.DataState;
 import io.zookit.model.Id;
 import io.zookit.monitoring.ConnectionStatistics;
@@ -31,7 +32,6 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.metrics.CommandAnswer;
-import io.zookit.status.MemberStatus;
 import io.zookit.watch.WatchTable;
 import io.zookit.wire.Wait;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package io.zookit.server;
 
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.Fields;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MembershipLookup;
+import io.zookit.health.PlanSource;
+import io.zookit.health.SocketNetwork;
+import io.zookit.health.StatusCollector;
+import io.zookit.health.StatusQuery;
 import io.zookit.monitoring.Inspection;
 import io.zookit.node.Node;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.Fields;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MembershipLookup;
-import io.zookit.status.PlanSource;
-import io.zookit.status.SocketNetwork;
-import io.zookit.status.StatusCollector;
-import io.zookit.status.StatusQuery;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;

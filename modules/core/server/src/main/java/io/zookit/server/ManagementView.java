@@ -4,7 +4,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
 import io.zookit.node.Node;
 import io.zookit.operator.HistoryJobs;
-import io.zookit.persistence.RecoveryProgress;
+import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Health;

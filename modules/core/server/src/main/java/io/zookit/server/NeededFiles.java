@@ -1,13 +1,13 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
-import io.zookit.storage.Directories;
-import io.zookit.storage.LostLog;
-import io.zookit.storage.RollbackMarker;
-import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StorageStack;
-import io.zookit.storage.StoredData;
+import io.zookit.storagehost.Directories;
+import io.zookit.storagehost.LostLog;
+import io.zookit.storagehost.RollbackMarker;
+import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.StorageSelection;
+import io.zookit.storagehost.StorageStack;
+import io.zookit.storagehost.StoredData;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

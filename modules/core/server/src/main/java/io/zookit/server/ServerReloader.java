@@ -13,7 +13,7 @@ import io.zookit.node.NodeOptions;
 import io.zookit.operator.ConfigReloader;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.storage.StorageSelection;
+import io.zookit.storagehost.StorageSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,8 +2,8 @@ package io.zookit.server;
 
 import io.zookit.jobs.JobRunner;
 import io.zookit.node.Node;
-import io.zookit.persistence.DigestComparison;
 import io.zookit.server.data.ShadowRecord;
+import io.zookit.snapshotting.DigestComparison;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.ServerBusyException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.zookit.server;
 
 import io.zookit.jobs.JobRunner;
 import io.zookit.model.Zxid;
-import io.zookit.storage.SnapshotRequestFile;
+import io.zookit.storagehost.SnapshotRequestFile;
 import java.io.IOException;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;

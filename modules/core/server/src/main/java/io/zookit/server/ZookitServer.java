@@ -9,7 +9,7 @@ import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.operator.ConfigReloader;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.health.FourLetterClient;
 import io.zookit.model.OpCode;
-import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;

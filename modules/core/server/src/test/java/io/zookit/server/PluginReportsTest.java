@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
+import io.zookit.health.MemberStatus;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
 import io.zookit.model.OpCode;
@@ -21,7 +22,6 @@ import io.zookit.spi.metrics.MetricsExporterProvider;
 import io.zookit.spi.metrics.Sample;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.PeerFacts;
-import io.zookit.status.MemberStatus;
 import io.zookit.wire.Xid;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.zookit.apacheserver;
 
+import io.zookit.health.FourLetterClient;
 import io.zookit.ports.Ports;
-import io.zookit.status.FourLetterClient;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -192,7 +192,7 @@ class CodeRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
-                        "io\\.zookit\\.(spi\\.consensus\\.(Ensemble|ReplicaEvent|ConsensusEvent|MemberReport|Forwarded|Channel|Lease)|wire\\.(Relay|MemberQuery)|status\\.|monitoring\\.(admin\\.|Inspection)).*")
+                        "io\\.zookit\\.(spi\\.consensus\\.(Ensemble|ReplicaEvent|ConsensusEvent|MemberReport|Forwarded|Channel|Lease)|wire\\.(Relay|MemberQuery)|health\\.|monitoring\\.(admin\\.|Inspection)).*")
                 .check(CLASSES);
     }
 
@@ -225,7 +225,7 @@ class CodeRulesTest {
     @Test
     void aServerKeepsOneTree() {
         fields().that()
-                .haveRawType(named("io.zookit.tree.DataTree", "io.zookit.persistence.Recovery$Recovered"))
+                .haveRawType(named("io.zookit.tree.DataTree", "io.zookit.snapshotting.Recovery$Recovered"))
                 .and()
                 .areDeclaredInClassesThat()
                 .resideInAnyPackage(

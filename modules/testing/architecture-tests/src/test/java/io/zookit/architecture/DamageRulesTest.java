@@ -16,14 +16,14 @@ class DamageRulesTest {
     /** These decide from the bytes that they have read, for example whether a write was incomplete. A failed read shows no bytes. */
     private static final Set<String> NEED_THE_BYTES = Set.of(
             "io.zookit.integrity.SnapshotDigestCheck",
-            "io.zookit.persistence.SnapshotPreloader$Writer",
+            "io.zookit.snapshotting.SnapshotPreloader$Writer",
             "io.zookit.storage.encrypted.EncryptionCodec",
             "io.zookit.storage.files.FileLogReader",
             "io.zookit.storage.files.LogRecovery",
-            "io.zookit.storage.framed.FramedSnapshots",
-            "io.zookit.storage.framed.LogEnd",
-            "io.zookit.storage.framed.PluginCalls",
-            "io.zookit.storage.framed.SegmentTruncation");
+            "io.zookit.storagehost.framed.FramedSnapshots",
+            "io.zookit.storagehost.framed.LogEnd",
+            "io.zookit.storagehost.framed.PluginCalls",
+            "io.zookit.storagehost.framed.SegmentTruncation");
 
     /** Reason: a handler that tolerates a wrong checksum, but not a bad sector, turns harmless damage into a failed startup. */
     @Test

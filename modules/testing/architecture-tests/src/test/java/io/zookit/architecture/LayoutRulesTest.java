@@ -36,7 +36,7 @@ class LayoutRulesTest {
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("export", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
             Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.pipeline", "org.slf4j")),
-            Map.entry("snapshot", Set.of("io.zookit.spi", "io.zookit.model")),
+            Map.entry("snapshot-format", Set.of("io.zookit.spi", "io.zookit.model")),
             Map.entry(
                     "http",
                     Set.of(
@@ -53,8 +53,8 @@ class LayoutRulesTest {
                             "org.slf4j")),
             Map.entry("tls", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("sasl", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
-            Map.entry("status", Set.of("io.zookit.json", "io.zookit.model", "io.zookit.wire")),
-            Map.entry("planner", Set.of("io.zookit.model", "io.zookit.status")),
+            Map.entry("health", Set.of("io.zookit.json", "io.zookit.model", "io.zookit.wire")),
+            Map.entry("planner", Set.of("io.zookit.model", "io.zookit.health")),
             Map.entry("tree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
@@ -62,18 +62,18 @@ class LayoutRulesTest {
             Map.entry("relay", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("zab", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry(
-                    "ensemble",
+                    "replication",
                     Set.of(
                             "io.zookit.spi",
                             "io.zookit.model",
                             "io.zookit.wire",
                             "io.zookit.zab",
-                            "io.zookit.snapshot",
+                            "io.zookit.snapshotformat",
                             "org.slf4j")),
             Map.entry("config", Set.of("io.zookit.wire")),
-            Map.entry("storage", Set.of("io.zookit.spi", "io.zookit.config", "io.zookit.wire", "org.slf4j")),
+            Map.entry("storage-host", Set.of("io.zookit.spi", "io.zookit.config", "io.zookit.wire", "org.slf4j")),
             Map.entry(
-                    "persistence",
+                    "snapshotting",
                     Set.of(
                             "io.zookit.spi",
                             "io.zookit.tree",
@@ -84,7 +84,7 @@ class LayoutRulesTest {
             Map.entry(
                     "kernel",
                     Set.of(
-                            "io.zookit.storage",
+                            "io.zookit.storagehost",
                             "io.zookit.spi",
                             "io.zookit.model",
                             "io.zookit.config",
@@ -93,13 +93,13 @@ class LayoutRulesTest {
             Map.entry(
                     "operation",
                     Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.tree", "io.zookit.watch")),
-            Map.entry("monitoring", Set.of("io.zookit.operation", "io.zookit.status", "io.zookit.watch", "org.slf4j")),
+            Map.entry("monitoring", Set.of("io.zookit.operation", "io.zookit.health", "io.zookit.watch", "org.slf4j")),
             Map.entry(
                     "pipeline",
                     Set.of(
                             "io.zookit.json",
                             "io.zookit.jobs",
-                            "io.zookit.persistence",
+                            "io.zookit.snapshotting",
                             "io.zookit.integrity",
                             "io.zookit.operation",
                             "io.zookit.monitoring",
@@ -116,11 +116,11 @@ class LayoutRulesTest {
             Map.entry(
                     "server",
                     Set.of(
-                            "io.zookit.storage",
+                            "io.zookit.storagehost",
                             "io.zookit.integrity",
                             "io.zookit.subtree",
                             "io.zookit.pipeline",
-                            "io.zookit.status",
+                            "io.zookit.health",
                             "io.zookit.wire",
                             "io.zookit.kernel",
                             "io.zookit.config",
@@ -140,8 +140,8 @@ class LayoutRulesTest {
                             "io.zookit.tree",
                             "io.zookit.session",
                             "io.zookit.zab",
-                            "io.zookit.ensemble",
-                            "io.zookit.snapshot",
+                            "io.zookit.replication",
+                            "io.zookit.snapshotformat",
                             "io.zookit.pipeline",
                             "io.zookit.spi",
                             "io.zookit.disk",
@@ -150,8 +150,8 @@ class LayoutRulesTest {
                     "cli",
                     Set.of(
                             "io.zookit.json",
-                            "io.zookit.persistence",
-                            "io.zookit.storage",
+                            "io.zookit.snapshotting",
+                            "io.zookit.storagehost",
                             "io.zookit.integrity",
                             "io.zookit.subtree",
                             "io.zookit.server",
@@ -163,7 +163,7 @@ class LayoutRulesTest {
                             "io.zookit.wire",
                             "io.zookit.backup",
                             "io.zookit.planner",
-                            "io.zookit.status",
+                            "io.zookit.health",
                             "io.zookit.client",
                             "info.picocli")),
             Map.entry(
@@ -174,7 +174,7 @@ class LayoutRulesTest {
                             "io.zookit.config",
                             "io.zookit.server",
                             "io.zookit.shell",
-                            "io.zookit.status",
+                            "io.zookit.health",
                             "org.slf4j")),
             Map.entry(
                     "gateway",
@@ -182,7 +182,7 @@ class LayoutRulesTest {
                             "io.zookit.client",
                             "io.zookit.kernel",
                             "io.zookit.relay",
-                            "io.zookit.status",
+                            "io.zookit.health",
                             "io.zookit.wire",
                             "info.picocli",
                             "org.slf4j")),
@@ -192,7 +192,7 @@ class LayoutRulesTest {
                             "io.zookit.backup",
                             "io.zookit.client",
                             "io.zookit.config",
-                            "io.zookit.status",
+                            "io.zookit.health",
                             "info.picocli")),
             Map.entry(
                     "client",
@@ -222,7 +222,7 @@ class LayoutRulesTest {
             Map.entry(
                     "tck",
                     Set.of(
-                            "io.zookit.storage",
+                            "io.zookit.storagehost",
                             "io.zookit.spi",
                             "io.zookit.model",
                             "io.zookit.disk",
@@ -314,23 +314,23 @@ class LayoutRulesTest {
         Map<String, Set<String>> bundled = Map.of(
                 "consensus-zab",
                         Set.of(
-                                "io.zookit.ensemble",
+                                "io.zookit.replication",
                                 "io.zookit.zab",
                                 "io.zookit.wire",
                                 "io.zookit.tls",
                                 "io.zookit.sasl"),
                 "storage-mapdb", Set.of("io.zookit.disk", "io.zookit.wire"),
-                "storage-files", Set.of("io.zookit.disk", "io.zookit.snapshot"),
+                "storage-files", Set.of("io.zookit.disk", "io.zookit.snapshotformat"),
                 "transport-netty", Set.of("io.zookit.tls", "io.zookit.wire"),
                 "auth-sasl", Set.of("io.zookit.sasl"),
                 "metrics-prometheus", Set.of("io.zookit.http"),
-                "admin", Set.of("io.zookit.http", "io.zookit.json", "io.zookit.snapshot"),
+                "admin", Set.of("io.zookit.http", "io.zookit.json", "io.zookit.snapshotformat"),
                 // The console is an in-process client of its server.
                 "console",
                         Set.of(
                                 "io.zookit.export",
                                 "io.zookit.json",
-                                "io.zookit.status",
+                                "io.zookit.health",
                                 "io.zookit.subtree",
                                 "io.zookit.wire"));
         // The server's own libraries. A plugin must not depend on the versions that the server ships.

@@ -23,16 +23,16 @@ class MessageRulesTest {
             "sasl.KerberosLogin",
             "sasl.LoginSection",
             "sasl.SaslFailure",
-            "status.SocketNetwork",
+            "health.SocketNetwork",
             "tls.HandshakeFailure",
             "tls.Stores",
             // The text comes from another process, which may be ZooKeeper or an earlier release.
-            "status.JoinFailure",
-            "status.QueryException",
-            "status.SrvrResponse",
+            "health.JoinFailure",
+            "health.QueryException",
+            "health.SrvrResponse",
             "takeover.CheckResult",
             // The text is the content of a stored file, and so part of a released format.
-            "storage.RollbackMarker",
+            "storagehost.RollbackMarker",
             // The released types Problem, Setting and SettingException have no component for the value.
             "config.Problem",
             "gateway.GatewayFile",

@@ -17,7 +17,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.zookit.cli.ToolRun;
+import io.zookit.health.MemberStatus;
 import io.zookit.integrity.StoredValues;
 import io.zookit.spi.consensus.Role;
-import io.zookit.status.MemberStatus;
 import io.zookit.wire.MemberRecord;
 import io.zookit.wire.MembershipText;
 import java.io.IOException;

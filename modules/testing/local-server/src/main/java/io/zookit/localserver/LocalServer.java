@@ -1,11 +1,11 @@
 package io.zookit.localserver;
 
 import io.zookit.config.Config;
+import io.zookit.health.FourLetterClient;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.ZookitServer;
 import io.zookit.spi.PluginProvider;
 import io.zookit.spi.consensus.Role;
-import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.MemberLinks;
+import io.zookit.replication.MemberLinks;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.simulator.world.SimulatedConnection;

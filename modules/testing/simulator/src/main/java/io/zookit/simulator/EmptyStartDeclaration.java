@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.MissingData;
+import io.zookit.replication.MissingData;
 
 /**
  * Simulates the operator's confirmation that a server may start without data. The confirmation covers only the initial

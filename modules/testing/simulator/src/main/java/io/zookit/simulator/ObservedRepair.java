@@ -1,10 +1,10 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.MemberSettings;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.Scrubber;
 import io.zookit.integrity.StateReader;
+import io.zookit.replication.MemberSettings;
 import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.world.CrashMode;

@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.StoredMembership;
 import io.zookit.model.Zxid;
+import io.zookit.replication.StoredMembership;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
 import io.zookit.simulator.storage.StoredDataView;

@@ -2,12 +2,12 @@ package io.zookit.simulator;
 
 import io.zookit.node.GatewayTrust;
 import io.zookit.node.NodeOptions;
-import io.zookit.persistence.RetentionPolicy;
-import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
+import io.zookit.snapshotting.RetentionPolicy;
+import io.zookit.snapshotting.SnapshotPolicy;
 import java.util.List;
 
 /** Configures the request pipeline with small limits, so that a few requests are enough to reach each limit. */

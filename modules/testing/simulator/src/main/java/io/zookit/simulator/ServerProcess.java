@@ -1,8 +1,8 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.MemberParts;
-import io.zookit.ensemble.MemberSettings;
-import io.zookit.ensemble.MembershipListener;
+import io.zookit.replication.MemberParts;
+import io.zookit.replication.MemberSettings;
+import io.zookit.replication.MembershipListener;
 import io.zookit.simulator.check.HeldResources;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.ObservedStorage;

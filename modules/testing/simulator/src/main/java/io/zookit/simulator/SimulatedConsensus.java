@@ -1,10 +1,10 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.EnsembleMember;
-import io.zookit.ensemble.MemberParts;
-import io.zookit.ensemble.MemberSettings;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
+import io.zookit.replication.EnsembleMember;
+import io.zookit.replication.MemberParts;
+import io.zookit.replication.MemberSettings;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleReplica;

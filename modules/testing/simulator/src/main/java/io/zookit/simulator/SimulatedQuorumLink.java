@@ -1,9 +1,9 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.Incoming;
-import io.zookit.ensemble.Outgoing;
-import io.zookit.ensemble.TransferLink;
-import io.zookit.ensemble.TransferOutput;
+import io.zookit.replication.Incoming;
+import io.zookit.replication.Outgoing;
+import io.zookit.replication.TransferLink;
+import io.zookit.replication.TransferOutput;
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;

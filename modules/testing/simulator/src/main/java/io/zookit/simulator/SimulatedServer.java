@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.MemberSettings;
-import io.zookit.ensemble.MissingData;
+import io.zookit.replication.MemberSettings;
+import io.zookit.replication.MissingData;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;

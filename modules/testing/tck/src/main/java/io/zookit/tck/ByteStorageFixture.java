@@ -3,7 +3,7 @@ package io.zookit.tck;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.framed.FramedStorage;
+import io.zookit.storagehost.framed.FramedStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;

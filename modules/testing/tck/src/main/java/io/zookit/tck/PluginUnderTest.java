@@ -8,7 +8,7 @@ import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
-import io.zookit.storage.StorageAdapters;
+import io.zookit.storagehost.StorageAdapters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

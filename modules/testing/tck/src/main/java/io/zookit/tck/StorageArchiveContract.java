@@ -13,7 +13,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
-import io.zookit.storage.StorageAdapters;
+import io.zookit.storagehost.StorageAdapters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

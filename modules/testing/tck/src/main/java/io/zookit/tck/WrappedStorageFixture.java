@@ -8,7 +8,7 @@ import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageCodecProvider;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.storage.StorageWrapperProvider;
-import io.zookit.storage.StorageAdapters;
+import io.zookit.storagehost.StorageAdapters;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;

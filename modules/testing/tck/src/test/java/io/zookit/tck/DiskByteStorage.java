@@ -6,7 +6,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.framed.FramedStorage;
+import io.zookit.storagehost.framed.FramedStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

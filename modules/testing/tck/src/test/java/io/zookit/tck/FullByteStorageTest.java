@@ -10,7 +10,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.framed.FramedStorage;
+import io.zookit.storagehost.framed.FramedStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.zookit.gateway;
 
+import io.zookit.health.AddressPolicy;
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MembershipLookup;
+import io.zookit.health.SocketNetwork;
+import io.zookit.health.StatusCollector;
 import io.zookit.kernel.NamedThreads;
-import io.zookit.status.AddressPolicy;
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MembershipLookup;
-import io.zookit.status.SocketNetwork;
-import io.zookit.status.StatusCollector;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.zookit.gateway;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.status.CertificateFault;
-import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
+import io.zookit.health.CertificateFault;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
 import org.junit.jupiter.api.Test;
 
 class MemberMonitorTest {

@@ -2,8 +2,8 @@ package io.zookit.takeover;
 
 import static java.util.Objects.requireNonNull;
 
+import io.zookit.health.SrvrResponse;
 import io.zookit.model.Zxid;
-import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Quorum;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.zookit.takeover;
 
-import io.zookit.status.SrvrResponse;
+import io.zookit.health.SrvrResponse;
 
 /** The server implementation that a member runs. */
 enum ServerKind {

@@ -1,7 +1,7 @@
 package io.zookit.takeover;
 
-import io.zookit.status.PasswordStatus;
-import io.zookit.status.SrvrResponse;
+import io.zookit.health.PasswordStatus;
+import io.zookit.health.SrvrResponse;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.status.PasswordStatus;
+import io.zookit.health.PasswordStatus;
 import io.zookit.wire.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;

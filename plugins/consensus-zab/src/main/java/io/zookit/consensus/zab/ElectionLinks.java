@@ -1,8 +1,8 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.consensus.zab.Sockets.Target;
-import io.zookit.ensemble.EnsembleMember;
-import io.zookit.ensemble.MemberLinks;
+import io.zookit.replication.EnsembleMember;
+import io.zookit.replication.MemberLinks;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ElectionGreeting;

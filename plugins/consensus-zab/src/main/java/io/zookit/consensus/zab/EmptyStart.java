@@ -1,6 +1,6 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.MissingData;
+import io.zookit.replication.MissingData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

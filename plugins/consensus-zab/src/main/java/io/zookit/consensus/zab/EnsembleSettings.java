@@ -1,6 +1,6 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.MemberSettings;
+import io.zookit.replication.MemberSettings;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;

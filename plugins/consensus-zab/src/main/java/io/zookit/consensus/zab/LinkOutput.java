@@ -1,6 +1,6 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.Outgoing;
+import io.zookit.replication.Outgoing;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;

@@ -1,6 +1,6 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.TransferOutput;
+import io.zookit.replication.TransferOutput;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;

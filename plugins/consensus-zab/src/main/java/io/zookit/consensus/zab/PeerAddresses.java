@@ -1,7 +1,7 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.consensus.zab.Sockets.Target;
-import io.zookit.ensemble.LatestMembershipStatus;
+import io.zookit.replication.LatestMembershipStatus;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.MembershipStatus;

@@ -1,8 +1,8 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.Incoming;
-import io.zookit.ensemble.Outgoing;
-import io.zookit.ensemble.TransferLink;
+import io.zookit.replication.Incoming;
+import io.zookit.replication.Outgoing;
+import io.zookit.replication.TransferLink;
 import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;

@@ -1,8 +1,8 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.EnsembleMember;
-import io.zookit.ensemble.MemberParts;
-import io.zookit.ensemble.MembershipListener;
+import io.zookit.replication.EnsembleMember;
+import io.zookit.replication.MemberParts;
+import io.zookit.replication.MembershipListener;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.consensus.ObserverFacts;

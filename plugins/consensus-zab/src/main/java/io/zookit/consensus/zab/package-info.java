@@ -1,5 +1,5 @@
 /**
- * The consensus plugin for an ensemble: the sockets, threads and files that drive {@code io.zookit.ensemble}.
+ * The consensus plugin for an ensemble: the sockets, threads and files that drive {@code io.zookit.replication}.
  * <pre>
  * pipeline ──► ZabConsensus ──┐                                ┌──► ElectionLinks ─► ElectionLink   votes
  * log thread ─────────────────┤► EventLoop ─► EnsembleMember ─►├──► QuorumLinks ─► QuorumLink       packets, transfers

@@ -3,7 +3,7 @@ package io.zookit.consensus.zab;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.ensemble.LatestMembershipStatus;
+import io.zookit.replication.LatestMembershipStatus;
 import io.zookit.spi.PeerSockets;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.wire.ServerLine;

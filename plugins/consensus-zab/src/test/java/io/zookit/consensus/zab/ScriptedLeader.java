@@ -3,7 +3,7 @@ package io.zookit.consensus.zab;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
-import io.zookit.snapshot.SnapshotStream;
+import io.zookit.snapshotformat.SnapshotStream;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.memory.MemoryStorageProvider;

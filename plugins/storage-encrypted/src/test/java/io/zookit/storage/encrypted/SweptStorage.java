@@ -7,7 +7,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
-import io.zookit.storage.StorageAdapters;
+import io.zookit.storagehost.StorageAdapters;
 import io.zookit.tck.PluginUnderTest;
 import java.nio.file.Path;
 import java.util.HashMap;

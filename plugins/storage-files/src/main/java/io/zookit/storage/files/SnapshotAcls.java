@@ -1,7 +1,7 @@
 package io.zookit.storage.files;
 
 import io.zookit.model.Acl;
-import io.zookit.snapshot.SnapshotAclTable;
+import io.zookit.snapshotformat.SnapshotAclTable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

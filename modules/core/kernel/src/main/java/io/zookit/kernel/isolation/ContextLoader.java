@@ -3,7 +3,7 @@ package io.zookit.kernel.isolation;
 import io.zookit.spi.PluginProvider;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.guard.GuardedStorage;
+import io.zookit.storagehost.guard.GuardedStorage;
 import java.util.function.Supplier;
 
 /**

@@ -7,7 +7,7 @@ import io.zookit.config.Problem;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
-import io.zookit.storage.StorageSelection;
+import io.zookit.storagehost.StorageSelection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.zookit.monitoring.fourletter;
 
-import io.zookit.status.MemberStatus;
+import io.zookit.health.MemberStatus;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.zookit.monitoring.fourletter;
 
+import io.zookit.health.MemberStatus;
 import io.zookit.model.Id;
 import io.zookit.spi.metrics.CommandAnswer;
-import io.zookit.status.MemberStatus;
 import io.zookit.wire.Wait;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.zookit.monitoring.fourletter;
 
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
 import io.zookit.model.Id;
 import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.spi.metrics.CommandAnswer;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.zookit.member.digest;
 
+import io.zookit.health.EnsembleConfig;
 import io.zookit.integrity.DataRepair;
 import io.zookit.member.peer.ConfigNodeUpdater;
 import io.zookit.member.peer.DigestReports;
@@ -9,7 +10,6 @@ import io.zookit.model.Zxid;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.MemberReport;
-import io.zookit.status.EnsembleConfig;
 import io.zookit.tree.DataTree;
 import java.util.HexFormat;
 import java.util.List;

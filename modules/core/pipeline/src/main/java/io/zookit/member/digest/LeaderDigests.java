@@ -1,8 +1,8 @@
 package io.zookit.member.digest;
 
 import io.zookit.model.Zxid;
-import io.zookit.persistence.DigestComparison;
 import io.zookit.pipeline.connection.PendingTxn;
+import io.zookit.snapshotting.DigestComparison;
 import io.zookit.tree.DataTree;
 import io.zookit.wire.LoggedTxn;
 import java.util.function.LongConsumer;

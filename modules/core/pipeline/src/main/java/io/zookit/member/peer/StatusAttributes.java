@@ -1,11 +1,11 @@
 package io.zookit.member.peer;
 
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberRole;
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.MemberReport;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.MembershipRules;
 import java.net.InetSocketAddress;

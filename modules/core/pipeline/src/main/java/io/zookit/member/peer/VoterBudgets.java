@@ -1,5 +1,6 @@
 package io.zookit.member.peer;
 
+import io.zookit.health.EnsembleConfig;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberContext;
 import io.zookit.operation.DataLimit;
@@ -8,7 +9,6 @@ import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.monitor.DataBudget;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.MemberReport;
-import io.zookit.status.EnsembleConfig;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.zookit.member.role;
 
+import io.zookit.health.Election;
 import io.zookit.spi.ServerClock;
-import io.zookit.status.Election;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.zookit.member.role;
 
+import io.zookit.health.WaitMessage;
 import io.zookit.integrity.DataRepair;
 import io.zookit.spi.ServerClock;
-import io.zookit.status.WaitMessage;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.util.EnumMap;

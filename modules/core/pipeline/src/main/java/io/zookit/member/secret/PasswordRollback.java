@@ -1,5 +1,6 @@
 package io.zookit.member.secret;
 
+import io.zookit.health.PasswordStatus;
 import io.zookit.member.state.MemberContext;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
@@ -9,7 +10,6 @@ import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.SecretUse;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
-import io.zookit.status.PasswordStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

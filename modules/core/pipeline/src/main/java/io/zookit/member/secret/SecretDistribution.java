@@ -1,5 +1,6 @@
 package io.zookit.member.secret;
 
+import io.zookit.health.PasswordStatus;
 import io.zookit.member.peer.ConfigNodeUpdater;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberChannel;
@@ -12,7 +13,6 @@ import io.zookit.session.SecretCoordinator.Report;
 import io.zookit.session.SecretUse;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.MemberReport;
-import io.zookit.status.PasswordStatus;
 import io.zookit.wire.WireFormatException;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.zookit.pipeline.setup;
 
 import io.zookit.monitoring.RuntimeInfo;
-import io.zookit.persistence.RetentionPolicy;
-import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.snapshotting.RetentionPolicy;
+import io.zookit.snapshotting.SnapshotPolicy;
 
 /**
  * The configuration of a pipeline.

@@ -2,10 +2,10 @@ package io.zookit.pipeline.setup;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.monitoring.audit.AuditLog;
-import io.zookit.persistence.RecoveryProgress;
 import io.zookit.pipeline.thread.Workers;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
+import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;

@@ -2,10 +2,10 @@ package io.zookit.pipeline.snapshot;
 
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.persistence.RecoveredSessions;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.session.SessionTable;
+import io.zookit.snapshotting.RecoveredSessions;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;
 

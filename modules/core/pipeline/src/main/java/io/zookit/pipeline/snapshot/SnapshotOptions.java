@@ -1,7 +1,7 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.persistence.RetentionPolicy;
-import io.zookit.persistence.SnapshotPolicy;
+import io.zookit.snapshotting.RetentionPolicy;
+import io.zookit.snapshotting.SnapshotPolicy;
 
 /**
  * The options for taking and retaining snapshots.

@@ -4,9 +4,9 @@ import static io.zookit.pipeline.state.ReplicaState.SNAPSHOT_BYTES_PER_NODE;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
-import io.zookit.persistence.SnapshotChunk;
-import io.zookit.persistence.SnapshotOutput;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.snapshotting.SnapshotChunk;
+import io.zookit.snapshotting.SnapshotOutput;
 import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;

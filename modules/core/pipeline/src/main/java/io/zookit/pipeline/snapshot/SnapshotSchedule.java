@@ -1,9 +1,9 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.persistence.ReplayBudget;
-import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.snapshotting.ReplayBudget;
+import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.tree.DataTree;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;

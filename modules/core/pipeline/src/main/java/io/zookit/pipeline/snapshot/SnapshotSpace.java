@@ -1,10 +1,10 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.persistence.Purger;
-import io.zookit.persistence.ReplayBudget;
-import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.snapshotting.Purger;
+import io.zookit.snapshotting.ReplayBudget;
+import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.spi.storage.Storage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

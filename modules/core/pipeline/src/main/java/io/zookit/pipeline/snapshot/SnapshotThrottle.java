@@ -1,6 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.persistence.ReplayBudget;
+import io.zookit.snapshotting.ReplayBudget;
 import java.util.concurrent.TimeUnit;
 
 /**

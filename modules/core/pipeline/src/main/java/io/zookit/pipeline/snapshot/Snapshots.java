@@ -1,18 +1,18 @@
 package io.zookit.pipeline.snapshot;
 
 import io.zookit.model.Zxid;
-import io.zookit.persistence.LearnerSnapshot;
-import io.zookit.persistence.Purger;
-import io.zookit.persistence.ReplayBudget;
-import io.zookit.persistence.SnapshotOutput;
-import io.zookit.persistence.SnapshotPolicy;
-import io.zookit.persistence.SnapshotWriteJob;
 import io.zookit.pipeline.snapshot.SnapshotSchedule.Reason;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.thread.Workers;
+import io.zookit.snapshotting.LearnerSnapshot;
+import io.zookit.snapshotting.Purger;
+import io.zookit.snapshotting.ReplayBudget;
+import io.zookit.snapshotting.SnapshotOutput;
+import io.zookit.snapshotting.SnapshotPolicy;
+import io.zookit.snapshotting.SnapshotWriteJob;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;

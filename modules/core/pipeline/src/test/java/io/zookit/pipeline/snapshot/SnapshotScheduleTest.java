@@ -2,12 +2,12 @@ package io.zookit.pipeline.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.snapshot.SnapshotSchedule.Reason;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.session.SessionTable;
+import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;

@@ -1,10 +1,10 @@
 package io.zookit.server.data;
 
-import io.zookit.storage.DirectoryInventory;
-import io.zookit.storage.FolderContent;
-import io.zookit.storage.ReplacementJournal;
-import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StoredData;
+import io.zookit.storagehost.DirectoryInventory;
+import io.zookit.storagehost.FolderContent;
+import io.zookit.storagehost.ReplacementJournal;
+import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.StoredData;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.zookit.server.data;
 
-import io.zookit.storage.Directories;
-import io.zookit.storage.MapdbLayout;
-import io.zookit.storage.RollbackMarker;
-import io.zookit.storage.StorageAdapters;
-import io.zookit.storage.StoredData;
+import io.zookit.storagehost.Directories;
+import io.zookit.storagehost.MapdbLayout;
+import io.zookit.storagehost.RollbackMarker;
+import io.zookit.storagehost.StorageAdapters;
+import io.zookit.storagehost.StoredData;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.zookit.server.data;
 
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.zookit.server.data;
 
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.Directories;
-import io.zookit.storage.DirectoryInventory;
-import io.zookit.storage.StorageLocks;
-import io.zookit.storage.StoredData;
+import io.zookit.storagehost.Directories;
+import io.zookit.storagehost.DirectoryInventory;
+import io.zookit.storagehost.StorageLocks;
+import io.zookit.storagehost.StoredData;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,12 +1,12 @@
 package io.zookit.server.data;
 
 import io.zookit.config.Config;
-import io.zookit.storage.Directories;
-import io.zookit.storage.DirectoryInventory;
-import io.zookit.storage.MapdbLayout;
-import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
+import io.zookit.storagehost.Directories;
+import io.zookit.storagehost.DirectoryInventory;
+import io.zookit.storagehost.MapdbLayout;
+import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.StorageSelection;
+import io.zookit.storagehost.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.zookit.server.data;
 
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.zookit.server.data;
 
 import io.zookit.config.Config;
 import io.zookit.operator.HistoryJobs;
-import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
+import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.StorageSelection;
+import io.zookit.storagehost.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;

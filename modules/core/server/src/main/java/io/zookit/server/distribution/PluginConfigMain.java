@@ -6,7 +6,7 @@ import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.SecurityKey;
 import io.zookit.model.Escapes;
-import io.zookit.storage.StorageSelection;
+import io.zookit.storagehost.StorageSelection;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

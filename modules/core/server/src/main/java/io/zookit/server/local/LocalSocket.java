@@ -2,7 +2,7 @@ package io.zookit.server.local;
 
 import io.zookit.config.Config;
 import io.zookit.model.ReloadReport;
-import io.zookit.storage.StorageSelection;
+import io.zookit.storagehost.StorageSelection;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.MemberQuery;
 import io.zookit.wire.ReloadReportCodec;

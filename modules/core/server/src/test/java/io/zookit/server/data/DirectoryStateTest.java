@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
-import io.zookit.storage.LostLog;
-import io.zookit.storage.ReplacementJournal;
-import io.zookit.storage.StorageOwnership;
+import io.zookit.storagehost.LostLog;
+import io.zookit.storagehost.ReplacementJournal;
+import io.zookit.storagehost.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.zookit.server.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.storage.StorageAdapters;
+import io.zookit.storagehost.StorageAdapters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

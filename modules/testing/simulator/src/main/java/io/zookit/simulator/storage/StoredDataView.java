@@ -1,9 +1,9 @@
 package io.zookit.simulator.storage;
 
-import io.zookit.ensemble.MemberSettings;
-import io.zookit.ensemble.StoredHistory;
-import io.zookit.ensemble.StoredMembership;
-import io.zookit.snapshot.SnapshotStream;
+import io.zookit.replication.MemberSettings;
+import io.zookit.replication.StoredHistory;
+import io.zookit.replication.StoredMembership;
+import io.zookit.snapshotformat.SnapshotStream;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;

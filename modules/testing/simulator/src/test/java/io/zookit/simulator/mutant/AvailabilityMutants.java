@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The mutants that break availability, local sessions, read-only mode or ensembles with Apache members. */
 public final class AvailabilityMutants {
-    private static final String ENSEMBLE = "ensemble";
+    private static final String REPLICATION = "replication";
     private static final String PIPELINE = "pipeline";
     private static final String ZAB = "zab";
 
@@ -52,7 +52,7 @@ public final class AvailabilityMutants {
                             "void commit(long zxid) {\n zxid = Math.min(zxid, log.durableZxid());")),
             mutant(
                     Mutant.COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD,
-                    new Edit(ENSEMBLE, "StorageBridge", "replica.inBackground(guarded(work))", "onLogThread(work)")),
+                    new Edit(REPLICATION, "StorageBridge", "replica.inBackground(guarded(work))", "onLogThread(work)")),
             mutant(Mutant.STUCK_LOG_CALLED_ALIVE, new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "false")),
             mutant(
                     Mutant.STALLED_LEADER_ALWAYS_STEPS_DOWN,

@@ -35,7 +35,8 @@ import javax.tools.ToolProvider;
  */
 final class EditedClasses extends ClassLoader {
     private static final Path PROJECT = Path.of("../../..");
-    private static final List<String> PACKAGES = List.of("io.zookit.storage.", "io.zookit.disk.");
+    private static final List<String> PACKAGES =
+            List.of("io.zookit.storage.", "io.zookit.storagehost.", "io.zookit.disk.");
     private static final Set<String> SHARED =
             Set.of("DiskCalls", "DiskCalls$Access", "DiskFile", "DiskStorageProvider");
 

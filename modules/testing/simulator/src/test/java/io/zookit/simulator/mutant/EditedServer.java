@@ -16,7 +16,7 @@ final class EditedServer extends ClassLoader {
             "session",
             "tree",
             "integrity",
-            "persistence",
+            "snapshotting",
             "operation",
             "monitoring",
             "pipeline",
@@ -32,8 +32,8 @@ final class EditedServer extends ClassLoader {
             "relay", List.of("relay", "simulator"),
             "recipes", List.of("recipes", "simulator"),
             "protocol-keeper", List.of("protocol.keeper"),
-            "zab", List.of("zab", "ensemble", "simulator"),
-            "ensemble", List.of("ensemble", "simulator"));
+            "zab", List.of("zab", "replication", "simulator"),
+            "replication", List.of("replication", "simulator"));
 
     private final Map<String, byte[]> edited;
     private final List<String> anew;

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The source edits of the mutants of the ensemble member and its consensus core. */
 final class MemberMutants {
-    private static final String ENSEMBLE = "ensemble";
+    private static final String REPLICATION = "replication";
     private static final String ZAB = "zab";
 
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
@@ -33,14 +33,14 @@ final class MemberMutants {
             entry(
                     Mutant.ACCEPTED_EPOCH_NOT_SAVED,
                     List.of(new Edit(
-                            ENSEMBLE,
+                            REPLICATION,
                             "StoredHistory",
                             "values.saveEpochs(acceptedEpoch,",
                             "values.saveEpochs(values.acceptedEpoch(),"))),
             entry(
                     Mutant.ACCEPTED_EPOCH_FORGOTTEN_AT_RESTART,
                     List.of(new Edit(
-                            ENSEMBLE, "StoredHistory", "    values.acceptedEpoch(),", "values.currentEpoch(),"))),
+                            REPLICATION, "StoredHistory", "    values.acceptedEpoch(),", "values.currentEpoch(),"))),
             entry(
                     Mutant.COMMIT_FLOOR_FORGOTTEN,
                     List.of(new Edit(
@@ -52,12 +52,12 @@ final class MemberMutants {
                     Mutant.TRUNCATION_NOT_DONE,
                     List.of(
                             new Edit(
-                                    ENSEMBLE,
+                                    REPLICATION,
                                     "StoredHistory",
                                     "storage.log().truncateAfter(nothingStays ? 0 : zxid);",
                                     ""),
                             new Edit(
-                                    ENSEMBLE,
+                                    REPLICATION,
                                     "StoredHistory",
                                     "Check.state(last == (nothingStays ? 0 : zxid),",
                                     "Check.state(last >= 0,"))),
@@ -65,26 +65,26 @@ final class MemberMutants {
                     Mutant.TRUNCATION_CUTS_ONE_TOO_MANY,
                     List.of(
                             new Edit(
-                                    ENSEMBLE,
+                                    REPLICATION,
                                     "StoredHistory",
                                     "storage.log().truncateAfter(nothingStays ? 0 : zxid);",
                                     "storage.log().truncateAfter(nothingStays ? 0 : zxid - (zxid & 1));"),
                             new Edit(
-                                    ENSEMBLE,
+                                    REPLICATION,
                                     "StoredHistory",
                                     "Check.state(last == (nothingStays ? 0 : zxid),",
                                     "Check.state(last >= 0,"))),
             entry(
                     Mutant.TRUNCATION_KEEPS_MEMORY,
                     List.of(new Edit(
-                            ENSEMBLE,
+                            REPLICATION,
                             "StorageBridge",
                             "afterReload = ZabNode::stateReloaded;\n        if (keptZxid == 0) {",
                             "if (true) {\n report(ZabNode::stateReloaded);\n } else if (keptZxid == 0) {"))),
             entry(
                     Mutant.LOGGED_OTHERWISE_THAN_PROPOSED,
                     List.of(new Edit(
-                            ENSEMBLE,
+                            REPLICATION,
                             "StorageBridge",
                             "replica.log(zxid, record);",
                             "byte[] timeless = record.clone();\n        java.util.Arrays.fill(timeless, 20, 28, (byte) 0);\n"
@@ -93,7 +93,7 @@ final class MemberMutants {
             entry(
                     Mutant.PURGE_NOT_NOTICED,
                     List.of(new Edit(
-                            ENSEMBLE,
+                            REPLICATION,
                             "StoredHistory",
                             "Zxid.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous)",
                             "zxid > 0"))),
@@ -108,9 +108,9 @@ final class MemberMutants {
             entry(
                     Mutant.COMMIT_OVERTAKES_PROPOSAL,
                     List.of(
-                            new Edit(ENSEMBLE, "LogSender", "        out.write(next);\n", ""),
+                            new Edit(REPLICATION, "LogSender", "        out.write(next);\n", ""),
                             new Edit(
-                                    ENSEMBLE,
+                                    REPLICATION,
                                     "LogSender",
                                     "out.write(new QuorumMessage.Commit(next.zxid()));",
                                     "out.write(new QuorumMessage.Commit(next.zxid()));\n        out.write(next);"))),
@@ -125,14 +125,14 @@ final class MemberMutants {
             entry(
                     Mutant.BROKEN_SNAPSHOT_BELIEVED,
                     List.of(new Edit(
-                            ENSEMBLE,
+                            REPLICATION,
                             "SnapshotReceiver",
                             "bridge.report(ZabNode::snapshotAbandoned);",
                             "bridge.report(node -> node.snapshotInstalled(zxid, true));"))),
             entry(
                     Mutant.LINK_OF_FORMER_LEADER_KEPT,
                     List.of(new Edit(
-                            ENSEMBLE,
+                            REPLICATION,
                             "EffectDispatcher",
                             "links.close(link, reason);",
                             "if (link > 0) {\n            links.close(link, reason);\n        }"))),

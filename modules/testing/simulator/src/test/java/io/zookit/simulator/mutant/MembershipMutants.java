@@ -38,7 +38,7 @@ final class MembershipMutants {
             entry(
                     Mutant.OUTDATED_EPOCH_IDS_TRUSTED,
                     List.of(new Edit(
-                            "ensemble",
+                            "replication",
                             "StoredEpochIds",
                             "EpochIds ids = saved(history, origin);",
                             "EpochIds ids = values.epochIds();"))),
@@ -62,14 +62,14 @@ final class MembershipMutants {
             entry(
                     Mutant.UNCHANGED_LINES_UNDO_A_RECONFIGURATION,
                     List.of(new Edit(
-                            "ensemble",
+                            "replication",
                             "StoredMembership",
                             "MembershipRules.linesCommentIn(text)",
                             "MembershipRules.NO_LINES"))),
             entry(
                     Mutant.EDITED_LINES_IGNORED,
                     List.of(new Edit(
-                            "ensemble",
+                            "replication",
                             "StoredMembership",
                             "MembershipRules.linesCommentIn(text)",
                             "MembershipRules.linesComment(configured)"))),

@@ -26,7 +26,7 @@ public final class ScenarioMutants {
             Mutant.CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
             List.of(new Edit("pipeline", "ClosedConnections", "completing.forEach(responses::abandon);", "")),
             Mutant.UNSYNCED_NOT_NOTED,
-            List.of(new Edit("ensemble", "StorageBridge", "history.values().saveUnsynced(unsynced);", "")),
+            List.of(new Edit("replication", "StorageBridge", "history.values().saveUnsynced(unsynced);", "")),
             Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
             List.of(new Edit("pipeline", "ExtensionSupport", "return !role.forwards()", "return true")),
             Mutant.MOVE_IGNORES_THE_LATER_CURSOR,

@@ -47,7 +47,7 @@ final class ServerMutants {
             entry(
                     Mutant.ACLS_LOST_BY_SNAPSHOTS,
                     List.of(new Edit(
-                            "persistence",
+                            "snapshotting",
                             "SnapshotLoad",
                             "loader.prepare(path, data, acl, stat)",
                             "loader.prepare(path, data, Acl.OPEN_UNSAFE, stat)"))),

@@ -2,7 +2,7 @@ package io.zookit.cli.assembly;
 
 import io.zookit.cli.common.PluginFiles;
 import io.zookit.server.distribution.PluginConfig;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

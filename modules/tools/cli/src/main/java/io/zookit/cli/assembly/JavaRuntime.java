@@ -1,6 +1,6 @@
 package io.zookit.cli.assembly;
 
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.InvalidModuleDescriptorException;

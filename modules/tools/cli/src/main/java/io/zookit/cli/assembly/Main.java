@@ -7,7 +7,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.model.Escapes;
 import io.zookit.server.distribution.PluginConfig;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.zookit.cli.assembly;
 
 import io.zookit.cli.common.PluginFiles;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.lang.module.FindException;
 import java.lang.module.ModuleDescriptor.Requires;

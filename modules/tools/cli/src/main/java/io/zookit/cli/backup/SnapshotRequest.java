@@ -1,6 +1,6 @@
 package io.zookit.cli.backup;
 
-import io.zookit.storage.SnapshotRequestFile;
+import io.zookit.storagehost.SnapshotRequestFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

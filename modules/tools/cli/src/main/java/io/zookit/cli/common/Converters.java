@@ -1,6 +1,6 @@
 package io.zookit.cli.common;
 
-import io.zookit.status.SessionId;
+import io.zookit.health.SessionId;
 import io.zookit.wire.DurationText;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;

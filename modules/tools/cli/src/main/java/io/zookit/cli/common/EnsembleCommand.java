@@ -1,6 +1,6 @@
 package io.zookit.cli.common;
 
-import io.zookit.status.EnsembleStatus;
+import io.zookit.health.EnsembleStatus;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Mixin;

@@ -4,7 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileVisitOption;

@@ -2,10 +2,10 @@ package io.zookit.cli.common;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.health.ControlChannel;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.JobQueries;
 import io.zookit.model.ErrorCode;
-import io.zookit.status.ControlChannel;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.JobQueries;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.JuteReader;

@@ -5,7 +5,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
-import io.zookit.persistence.Recovery;
+import io.zookit.snapshotting.Recovery;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tree.DataTree;

@@ -6,7 +6,7 @@ import io.zookit.cli.common.PluginFiles;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.kernel.PackagingCheck;
-import io.zookit.storage.Directories;
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

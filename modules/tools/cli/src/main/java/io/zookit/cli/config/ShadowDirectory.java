@@ -11,7 +11,7 @@ import io.zookit.config.keys.EnsembleKey;
 import io.zookit.config.keys.MonitoringKey;
 import io.zookit.config.keys.SecurityKey;
 import io.zookit.server.data.ShadowRecord;
-import io.zookit.storage.StorageSelection;
+import io.zookit.storagehost.StorageSelection;
 import io.zookit.wire.Endpoint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

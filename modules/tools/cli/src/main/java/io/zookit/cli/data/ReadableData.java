@@ -10,7 +10,7 @@ import io.zookit.server.data.OpenData;
 import io.zookit.server.data.RunningServerGuard;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.StoredExtent;
+import io.zookit.storagehost.StoredExtent;
 import io.zookit.wire.MemberRecord;
 import io.zookit.wire.StoredValue;
 import java.io.PrintWriter;

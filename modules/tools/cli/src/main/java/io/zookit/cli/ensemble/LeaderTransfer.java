@@ -4,10 +4,10 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberStatus.Field;
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberStatus.Field;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;

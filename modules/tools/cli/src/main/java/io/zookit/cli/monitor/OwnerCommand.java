@@ -4,9 +4,9 @@ import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.QuerySession;
+import io.zookit.health.SessionQueries;
 import io.zookit.model.Escapes;
 import io.zookit.model.ZnodePath;
-import io.zookit.status.SessionQueries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

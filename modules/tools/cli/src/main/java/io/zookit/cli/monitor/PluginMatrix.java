@@ -1,8 +1,8 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.health.ActivePlugin;
+import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.model.Escapes;
-import io.zookit.status.ActivePlugin;
-import io.zookit.status.EnsembleStatus.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

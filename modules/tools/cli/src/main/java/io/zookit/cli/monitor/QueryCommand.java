@@ -2,9 +2,9 @@ package io.zookit.cli.monitor;
 
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
+import io.zookit.health.Fields;
 import io.zookit.json.JsonWriter;
 import io.zookit.model.Escapes;
-import io.zookit.status.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

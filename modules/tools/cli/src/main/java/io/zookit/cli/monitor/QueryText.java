@@ -1,7 +1,7 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.health.Fields;
 import io.zookit.model.Escapes;
-import io.zookit.status.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

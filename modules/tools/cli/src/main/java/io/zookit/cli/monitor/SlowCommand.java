@@ -2,7 +2,7 @@ package io.zookit.cli.monitor;
 
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.QuerySession;
-import io.zookit.status.LoadQueries;
+import io.zookit.health.LoadQueries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -1,15 +1,15 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.health.Election;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.Field;
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.planner.Plan;
 import io.zookit.planner.Planner;
-import io.zookit.status.Election;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
-import io.zookit.status.MemberStatus.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

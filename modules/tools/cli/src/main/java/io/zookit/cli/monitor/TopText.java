@@ -1,7 +1,7 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.health.LoadQueries;
 import io.zookit.model.Escapes;
-import io.zookit.status.LoadQueries;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

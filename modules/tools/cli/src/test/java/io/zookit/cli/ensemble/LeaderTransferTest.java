@@ -2,13 +2,13 @@ package io.zookit.cli.ensemble;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.status.CertificateFault;
-import io.zookit.status.EnsembleConfig;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.EnsembleStatus.Health;
-import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
+import io.zookit.health.CertificateFault;
+import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Health;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

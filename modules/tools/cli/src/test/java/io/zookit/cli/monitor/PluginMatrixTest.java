@@ -2,10 +2,10 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.status.CertificateFault;
-import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus;
+import io.zookit.health.CertificateFault;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

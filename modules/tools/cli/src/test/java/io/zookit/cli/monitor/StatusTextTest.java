@@ -2,12 +2,12 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.health.Election;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.planner.Plan;
 import io.zookit.planner.Remedy;
 import io.zookit.planner.RemedyAction;
-import io.zookit.status.Election;
-import io.zookit.status.EnsembleStatus;
-import io.zookit.status.EnsembleStatus.Health;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;

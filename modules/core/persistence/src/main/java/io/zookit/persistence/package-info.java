@@ -1,5 +1,0 @@
-/** Writes snapshots, recovers the state from a storage, and purges old snapshots and logs. */
-@NullMarked
-package io.zookit.persistence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Applies a storage codec to the log, the snapshots and the values of any storage. */
-@NullMarked
-package io.zookit.storage.codec;
-
-import org.jspecify.annotations.NullMarked;

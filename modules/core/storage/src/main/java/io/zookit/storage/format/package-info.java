@@ -1,5 +1,0 @@
-/** The encoding of a snapshot for storages that keep only bytes. */
-@NullMarked
-package io.zookit.storage.format;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tracks the calls into a storage plugin, so that it is closed only after they have ended. */
-@NullMarked
-package io.zookit.storage.guard;
-
-import org.jspecify.annotations.NullMarked;

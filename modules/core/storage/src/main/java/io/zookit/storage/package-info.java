@@ -1,5 +1,0 @@
-/** Composes the layers of a storage, and determines which storage owns the data in a directory. */
-@NullMarked
-package io.zookit.storage;
-
-import org.jspecify.annotations.NullMarked;

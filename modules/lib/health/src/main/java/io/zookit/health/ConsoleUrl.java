@@ -1,0 +1,30 @@
+package io.zookit.health;
+
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the URL of a member's console from the address on which it listens. */
+final class ConsoleUrl {
+    private ConsoleUrl() {}
+
+    /**
+     * Returns empty unless the URL leads to this member from the other members' hosts.
+     *
+     * @param line the member's server line, or {@code null} if it is not known
+     */
+    static Optional<String> of(MemberStatus report, @Nullable ServerLine line) {
+        if (line == null) {
+            return Optional.empty();
+        }
+        String secure = report.text(Field.CONSOLE_HTTPS_ADDRESS);
+        return Optional.ofNullable(secure == null ? report.text(Field.CONSOLE_HTTP_ADDRESS) : secure)
+                .flatMap(Endpoint::parse)
+                .map(line::reachable)
+                .filter(address -> address.host().matches("[\\w.:-]+") && !address.isWildcard())
+                .filter(address -> !address.isLoopback() || line.quorumAddress().isLoopback())
+                .map(address -> (secure == null ? "http://" : "https://") + address + "/console");
+    }
+}

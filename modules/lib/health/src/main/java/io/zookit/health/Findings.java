@@ -1,0 +1,239 @@
+package io.zookit.health;
+
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberStatus.Digest;
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Integrity;
+import io.zookit.health.MemberStatus.PeerField;
+import io.zookit.health.MemberStatus.Role;
+import io.zookit.model.Zxid;
+import io.zookit.wire.MembershipRules;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the problems of one member that need an operator's attention. */
+final class Findings {
+    private static final long LAG_MAX = 10_000;
+
+    /** The default {@code syncLimit}. A log that is stalled for less time is treated as slow. */
+    private static final long STALLED_MILLIS = 10_000;
+
+    private Findings() {}
+
+    /** Returns whether a member can no longer acknowledge transactions. */
+    static boolean isStalled(Member member) {
+        return Objects.requireNonNullElse(member.report().get(Field.LOG_STALL_MILLIS), 0L) >= STALLED_MILLIS;
+    }
+
+    /** Returns whether a member serves, could rejoin after another one's failure, and commit writes to correct data. */
+    static boolean isReliable(Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
+        MemberStatus report = member.report();
+        return member.inQuorum()
+                && !member.diverged()
+                && !member.isRevoked()
+                && !isUndersized(member, leader)
+                && ServerLineCheck.differences(member, leader, config).isEmpty()
+                && !isAtRisk(report)
+                && !report.is(Field.WRITE, WriteCheck.Result.TIMED_OUT)
+                && Objects.requireNonNullElse(report.get(Field.LOG_STALL_MILLIS), 0L) == 0
+                && !Alarm.DISK_FULL.isRaised(report)
+                && !Alarm.SAVE_FAILING.isRaised(report)
+                && !report.hasUnusableQuorumCertificate();
+    }
+
+    /** Returns whether the leader reports that a voter cannot hold the data. */
+    private static boolean isUndersized(Member member, @Nullable MemberStatus leader) {
+        Long id = member.id();
+        return id != null && leader != null && leader.peer(id, PeerField.UNDERSIZED) != null;
+    }
+
+    /** Returns whether a server only appears to add redundancy, as when it is rebuilt with its old lines after {@code force-quorum}. */
+    private static boolean isMissingVoter(Member member, @Nullable EnsembleConfig config) {
+        return config != null
+                && config.voters().size() == 1
+                && !member.voter()
+                && member.report().is(Field.ROLE, Role.FOLLOWER);
+    }
+
+    private static boolean isAtRisk(MemberStatus report) {
+        return report.is(Field.INTEGRITY, Integrity.AT_RISK);
+    }
+
+    private static String describeLeaderless(MemberStatus report) {
+        String state = "is running but has no leader";
+        if (report.awaitsRepair()) {
+            Long readable = report.get(Field.READABLE_ZXID);
+            state = (report.is(Field.INTEGRITY, Integrity.DAMAGED) ? "has corrupt data" : "has diverged data")
+                    + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
+                    + " and serves no clients";
+        } else if (report.is(Field.INTEGRITY, Integrity.COPYING)) {
+            state = "has incomplete data, and serves no clients until it has copied a leader's";
+        }
+        String diagnosis = report.get(Field.WAIT_DIAGNOSIS);
+        return diagnosis == null
+                ? state
+                : state + ". " + diagnosis + ". See " + report.text(Field.WAIT_REASON) + " in docs/runbook.md";
+    }
+
+    /** Returns where to continue for an absent member of an ensemble that has a leader. Without a leader, there is a plan. */
+    private static String nextStep(Member member, @Nullable EnsembleConfig config, boolean connected) {
+        Long id = member.id();
+        if (member.state() == MemberState.STARTING
+                || (config != null && (id == null || !config.servers().containsKey(id)))) {
+            return "";
+        }
+        if (connected) {
+            return ". Check that its process is not frozen, and that its client port can be reached";
+        }
+        return (member.state() == MemberState.DOWN
+                        ? ". Find the cause in its log, and start it again"
+                        : ". Check its host and the network, and restart it if its process is frozen")
+                + ". If it is lost for good, see \"Replace a failed server\" in docs/operate/membership.md";
+    }
+
+    private static Optional<String> pluginOrCertificateWarning(MemberStatus report) {
+        if (!Alarm.PLUGIN_WARNING.isRaised(report)) {
+            return certificateWarning(report);
+        }
+        String details = report.text(Field.PLUGIN_WARNINGS);
+        return Optional.of(certificateWarning(report).orElse("has a warning from a plugin")
+                + (details == null ? "; see its log" : ": " + details));
+    }
+
+    private static Optional<String> certificateWarning(MemberStatus report) {
+        Long secondsLeft = report.get(Field.CERTIFICATE_SECONDS);
+        if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
+            return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
+        }
+        if (Alarm.QUORUM_CERTIFICATE_REJECTED.isRaised(report)) {
+            return Optional.of("has a quorum certificate that other members reject");
+        }
+        if (Alarm.CERTIFICATE_EXPIRED.isRaised(report)) {
+            return Optional.of("has an expired certificate, so new TLS connections fail");
+        }
+        if (Alarm.CERTIFICATE_PROBLEM.isRaised(report)) {
+            return Optional.of("has a certificate problem");
+        }
+        if (!Alarm.CERTIFICATE_EXPIRING.isRaised(report)) {
+            return Optional.empty();
+        }
+        if (secondsLeft == null) {
+            return Optional.of("has a certificate that expires soon");
+        }
+        Duration time = Duration.ofSeconds(secondsLeft);
+        return Optional.of("has a certificate that expires in "
+                + (time.toDays() > 1
+                        ? time.toDays() + " days"
+                        : time.toHours() > 1 ? time.toHours() + " hours" : time.toMinutes() + " min"));
+    }
+
+    private static List<String> serverLineProblems(
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
+        if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
+            return List.of("was started with server.N entries that do not apply. " + MembershipRules.EDIT_RULE);
+        }
+        List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, leader, config) : List.of();
+        return differences.isEmpty()
+                ? List.of()
+                : List.of("has other server.N entries than the leader (" + String.join("; ", differences)
+                        + "). Correct the outdated entries, and restart their members");
+    }
+
+    /**
+     * Returns one sentence for each problem of a member.
+     *
+     * @param connected whether the leader reports an unreachable member as connected
+     */
+    static List<String> of(
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config, boolean connected) {
+        MemberStatus report = member.report();
+        List<String> problems = new ArrayList<>();
+        String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
+        switch (member.state()) {
+            case SERVING -> {
+                if (report.is(Field.ROLE, Role.STANDALONE) && !member.leads()) {
+                    Long formerId = report.get(Field.FORMER_ID);
+                    problems.add("is a standalone server, not a member"
+                            + (formerId == null ? "" : ". It has the data of server " + formerId));
+                } else if (member.voter() && report.is(Field.ROLE, Role.OBSERVER)) {
+                    problems.add("is a voter in the leader's membership, but runs as an observer");
+                } else if (leader != null && !member.inQuorum()) {
+                    problems.add(
+                            report.is(Field.ROLE, Role.LEADER)
+                                    ? "also acts as a leader. If this persists, it is a split brain"
+                                    : "does not follow the current leader");
+                } else if (isMissingVoter(member, config)) {
+                    problems.add(
+                            "follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server.N entry");
+                } else if (Objects.requireNonNullElse(member.lag(), 0L) > LAG_MAX) {
+                    problems.add("is " + member.lag() + " transactions behind the leader");
+                }
+            }
+            case LEADERLESS -> problems.add(describeLeaderless(report));
+            case UNKNOWN -> problems.add("cannot be queried" + detail);
+            case STARTING, DOWN, UNREACHABLE ->
+                problems.add("is " + member.state().text() + detail
+                        + (connected ? ", but still connected to the leader" : "")
+                        + (leader == null ? "" : nextStep(member, config, connected)));
+        }
+        if (report.is(Field.WAIT_CAUSE, JoinFailure.DUPLICATE_ID)) {
+            problems.add("is a second server with the id " + report.get(Field.ID));
+        }
+        problems.addAll(serverLineProblems(member, leader, config));
+        if (member.diverged()) {
+            problems.add("has a digest mismatch: its data differs from "
+                    + (report.is(Field.DIGEST, Digest.MISMATCH) ? "the leader's" : "that of most voters"));
+        } else if (report.is(Field.DIGEST, Digest.MISMATCH)) {
+            problems.add("differs from the leader, which has diverged");
+        }
+        if (report.is(Field.WRITE, WriteCheck.Result.TIMED_OUT)) {
+            problems.add("did not complete a write in time");
+        }
+        if (isAtRisk(report)) {
+            problems.add("has a corrupt file that a restart needs, and has not replaced it yet");
+        }
+        pluginOrCertificateWarning(report).ifPresent(problems::add);
+        long stall = Objects.requireNonNullElse(report.get(Field.LOG_STALL_MILLIS), 0L);
+        if (stall > 0) {
+            problems.add("has a transaction log that has made no progress for " + stall + " ms");
+        }
+        if (Alarm.DISK_LOW.isRaised(report)) {
+            problems.add(
+                    Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
+        }
+        if (Alarm.SAVE_FAILING.isRaised(report)) {
+            problems.add(
+                    "cannot write to its disk, so it could not take part in an election; see \"Cannot save a value\" in its log");
+        }
+        if (Alarm.PURGE_FAILING.isRaised(report)) {
+            problems.add(
+                    "cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
+        }
+        if (isUndersized(member, leader)) {
+            problems.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
+        } else if (Alarm.HEAP_LOW.isRaised(report)) {
+            problems.add(Alarm.HEAP_FULL.isRaised(report) ? "has a full heap" : "has a nearly full heap");
+        }
+        if (report.hasUnreadyPlugin()) {
+            String failures = report.text(Field.READINESS_FAILURES);
+            // Without a leader, /readyz reports only that.
+            String source = member.state() == MemberState.LEADERLESS ? "log" : "/readyz";
+            problems.add(failures == null ? "fails a readiness check; see its " + source : "reports that " + failures);
+        }
+        if (Alarm.SETTINGS_DIFFER.isRaised(report)) {
+            problems.add("differs from other members in "
+                    + Objects.requireNonNullElse(
+                            report.text(Field.DIFFERING_SETTINGS), "settings that must be equal; see its log"));
+        }
+        Alarm.unrecognized(report).forEach(alarm -> problems.add("reports the alarm " + alarm));
+        if (member.draining()) {
+            problems.add("is drained and accepts no clients");
+        }
+        String name = member.id() == null ? member.name() : "Server " + member.id();
+        return problems.stream().map(text -> name + " " + text + ".").toList();
+    }
+}

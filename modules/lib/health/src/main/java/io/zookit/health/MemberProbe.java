@@ -1,0 +1,149 @@
+package io.zookit.health;
+
+import io.zookit.health.MemberStatus.Digest;
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Role;
+import io.zookit.wire.Endpoint;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Queries the status of one server. The first command is {@code srvr}, which every server allows and whose response
+ * identifies the implementation. This avoids sending a Zookit-specific command to a serving Apache ZooKeeper server,
+ * which would log it as a protocol error. Thread-safe.
+ */
+final class MemberProbe {
+    private final Network network;
+    private final MembershipLookup lookup;
+
+    MemberProbe(Network network, MembershipLookup lookup) {
+        this.network = network;
+        this.lookup = lookup;
+    }
+
+    /**
+     * Queries the server at an address.
+     *
+     * @throws ProbeException if it does not respond like a ZooKeeper server
+     */
+    Observation query(Endpoint server) throws ProbeException {
+        SrvrResponse srvr = new SrvrResponse(network.request(server, "srvr"));
+        String version = srvr.version();
+        if (!srvr.isValid()) {
+            throw new ProbeException(ProbeException.Kind.REJECTED, rejectionReason(srvr));
+        }
+        // Only a Zookit server that is loading its data adds a second line.
+        Optional<String> progress =
+                version == null ? srvr.text().lines().skip(1).findFirst() : Optional.empty();
+        if (progress.isPresent()) {
+            MemberStatus starting = MemberStatus.builder()
+                    .set(Field.STATE, MemberState.STARTING)
+                    .build();
+            return Observation.of(server, starting, MemberStatus.printable(progress.get()));
+        }
+        Optional<MemberStatus> extended = version == null || srvr.isZookit()
+                ? MemberStatus.parse(tryCommand(server, MemberStatus.COMMAND))
+                : Optional.empty();
+        MemberStatus report = extended.isPresent() ? extended.get() : standard(server, srvr);
+        return Observation.of(server, withIdentity(server, report), null);
+    }
+
+    /**
+     * Replaces the observation of a member that runs but cannot be probed or withholds its details, if another member relays its status.
+     *
+     * @param inMember whether the caller is a member. The others would withhold the same details from a tool, and audit its denied query
+     */
+    Observation relayed(Observation seen, boolean inMember) {
+        Long id = seen.id();
+        Endpoint address = seen.address();
+        // Only Zookit reports an epoch.
+        boolean withholds =
+                seen.report().has(Field.EPOCH) && seen.report().config().isEmpty();
+        if (id == null || address == null || !(seen.mayServeOthers() || (inMember && withholds))) {
+            return seen;
+        }
+        // Of the reasons for a failed probe, only a revoked certificate still matters once the status is known.
+        String detail = seen.certificateFault() == CertificateFault.REVOKED ? seen.detail() : null;
+        return lookup.relayed(id)
+                .map(report -> Observation.of(address, report, detail).withFault(seen.certificateFault()))
+                .orElse(seen);
+    }
+
+    private String rejectionReason(SrvrResponse response) {
+        if (response.isRefused()) {
+            return "srvr is not in 4lw.commands.whitelist";
+        }
+        return network.isSecure()
+                ? "no valid response; the server may require a client certificate, or maxClientCnxns is reached"
+                : "no valid response; the port may require TLS, or maxClientCnxns is reached";
+    }
+
+    /** Sends a command that the server may lack, in which case it closes the connection and the result is empty. */
+    private String tryCommand(Endpoint server, String command) throws ProbeException {
+        try {
+            return network.request(server, command);
+        } catch (ProbeException failure) {
+            if (failure.kind() == ProbeException.Kind.REJECTED) {
+                return "";
+            }
+            throw failure;
+        }
+    }
+
+    /** Builds the report from ZooKeeper's own commands, as far as the whitelist allows them. */
+    private MemberStatus standard(Endpoint server, SrvrResponse srvr) throws ProbeException {
+        String mode = srvr.mode();
+        boolean serves = mode != null && !mode.equals("read-only");
+        Integer connections = srvr.connections();
+        MemberStatus.Builder report = MemberStatus.builder()
+                .set(Field.STATE, serves ? MemberState.SERVING : MemberState.LEADERLESS)
+                .setText(Field.ROLE, mode)
+                .set(Field.VERSION, srvr.version())
+                .set(Field.ZXID, srvr.zxid())
+                // The count includes the connection of this query.
+                .set(Field.CLIENTS, connections == null ? null : Math.max(0, connections - 1L))
+                .setText(Field.ZNODES, srvr.znodes())
+                .setText(Field.LOG_STALL_MILLIS, srvr.logStallMillis());
+        if (serves) {
+            String conf = tryCommand(server, "conf");
+            if (EnsembleConfig.parse(conf).isPresent()) {
+                report.setText(Field.ID, SrvrResponse.find("serverId=([0-9]+)", conf))
+                        .config(conf);
+            }
+            String mismatches =
+                    SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", tryCommand(server, "mntr"));
+            if (mismatches != null) {
+                report.set(Field.DIGEST, mismatches.equals("0") ? Digest.OK : Digest.MISMATCH);
+            }
+        }
+        return report.build();
+    }
+
+    /** Adds the membership and the server id, by a {@link MembershipLookup}, to the report of a serving member that lacks them. */
+    private MemberStatus withIdentity(Endpoint server, MemberStatus report) {
+        boolean inEnsemble = report.is(Field.STATE, MemberState.SERVING) && !report.is(Field.ROLE, Role.STANDALONE);
+        if (!inEnsemble || report.config().isPresent()) {
+            return report;
+        }
+        Optional<MembershipLookup.Identity> found = lookup.identify(server);
+        if (found.isEmpty()) {
+            return report;
+        }
+        MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
+        // A report without an epoch comes from Apache ZooKeeper, whose config znode may be outdated.
+        completed.set(Field.UNVERIFIED_LINES, report.has(Field.EPOCH) ? null : true);
+        MemberStatus details = found.get().details();
+        // Behind a load balancer, the session may have reached another member.
+        if (details != null && Objects.equals(details.get(Field.ID), report.get(Field.ID))) {
+            completed.addMissing(details);
+        }
+        if (!report.has(Field.ID)) {
+            int idByte = found.get().idByte();
+            long id = EnsembleConfig.parse(found.get().config())
+                    .map(config -> config.idWithLowByte(idByte))
+                    .orElse((long) idByte);
+            completed.set(Field.ID, id);
+        }
+        return completed.build();
+    }
+}

@@ -1,0 +1,62 @@
+package io.zookit.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.PeerField;
+import io.zookit.wire.Endpoint;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The checks that precede a drain, a leader transfer or a membership change. */
+class PlannedChangeTest {
+    private static final Endpoint ADDRESS = new Endpoint("zk", 2181);
+
+    @Test
+    void aDrainedMemberIsNotDependable() {
+        Observation drained = Observation.of(
+                ADDRESS, serving(3, "follower").set(Field.DRAINING, true).build(), null);
+        assertEquals(Set.of(1L, 2L), status(serving(1, "leader"), drained).dependable());
+    }
+
+    @Test
+    void anExpiredClientPortCertificateMattersOnlyForAConnectedMemberWithQuorumTls() {
+        Observation expired = rejected(CertificateFault.OUT_OF_DATE);
+        assertTrue(status(leader(true, 1_000L), expired).electionLosesMember());
+        assertFalse(status(leader(false, 1_000L), expired).electionLosesMember());
+        assertFalse(status(leader(true, null), expired).electionLosesMember());
+        assertFalse(
+                status(leader(true, 1_000L), rejected(CertificateFault.NONE)).electionLosesMember());
+    }
+
+    private static Observation rejected(CertificateFault fault) {
+        return Observation.failed(ADDRESS, new ProbeException(ProbeException.Kind.REJECTED, fault, "rejected"))
+                .withId(3L);
+    }
+
+    private static MemberStatus.Builder leader(boolean thirdIsConnected, Long certificateSeconds) {
+        return serving(1, "leader")
+                .peer(3, PeerField.CONNECTED, thirdIsConnected)
+                .set(Field.QUORUM_CERTIFICATE_SECONDS, certificateSeconds);
+    }
+
+    private static MemberStatus.Builder serving(long id, String role) {
+        return MemberStatus.builder()
+                .set(Field.ID, id)
+                .set(Field.STATE, MemberState.SERVING)
+                .setText(Field.ROLE, role);
+    }
+
+    private static EnsembleStatus status(MemberStatus.Builder leader, Observation third) {
+        EnsembleConfig config = EnsembleConfig.parse("server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888")
+                .orElseThrow();
+        List<Observation> all = List.of(
+                Observation.of(ADDRESS, leader.build(), null),
+                Observation.of(ADDRESS, serving(2, "follower").build(), null),
+                third);
+        return new Assessment(config, all, null).status(0);
+    }
+}

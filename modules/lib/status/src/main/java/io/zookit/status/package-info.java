@@ -1,5 +1,0 @@
-/** The status of an ensemble, collected from its members without a session or a quorum. */
-@NullMarked
-package io.zookit.status;
-
-import org.jspecify.annotations.NullMarked;
