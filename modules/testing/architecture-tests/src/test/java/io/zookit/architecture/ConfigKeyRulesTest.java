@@ -35,7 +35,7 @@ class ConfigKeyRulesTest {
             // This edits the lines of a file, and reads no setting.
             "consensus-zab/MembershipFiles.java",
             // The name of a marker file.
-            "storagehost/LostLog.java");
+            "storage-host/LostLog.java");
 
     /**
      * Reason: classes that spell a key separately come to interpret it differently. The modules that see the constants
