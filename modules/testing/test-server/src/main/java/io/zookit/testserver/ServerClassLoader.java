@@ -17,8 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,22 +37,26 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
      * The contents of each resource, by name. Several jars can contain a resource with the same name, such as a file in
      * {@code META-INF/services}.
      */
-    private final Map<String, List<byte[]>> resources = new HashMap<>();
+    private final Map<String, List<Supplier<byte[]>>> resources = new HashMap<>();
 
     ServerClassLoader() {
         super("zookit-test-server", getPlatformClassLoader());
         try {
             for (String jar : new String(read(BUNDLE + "jars"), UTF_8).strip().split(",", -1)) {
-                addJar(read(BUNDLE + jar));
+                for (NestedJar.Entry entry : NestedJar.entries(read(BUNDLE + jar))) {
+                    add(entry.name(), entry);
+                }
             }
             for (String type : List.of("ForwardingProvider", "ForwardingLogger")) {
                 String name = classFile(LOGGING + type);
-                add(name, read("/" + name));
+                byte[] bytes = read("/" + name);
+                add(name, () -> bytes);
             }
         } catch (IOException failure) {
             throw new UncheckedIOException("Cannot read the server from the jar of zookit-test-server", failure);
         }
-        add("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", (LOGGING + "ForwardingProvider").getBytes(UTF_8));
+        add("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", () -> (LOGGING + "ForwardingProvider")
+                .getBytes(UTF_8));
     }
 
     private static byte[] read(String resource) throws IOException {
@@ -65,17 +68,7 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
         }
     }
 
-    private void addJar(byte[] jar) throws IOException {
-        try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(jar))) {
-            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
-                if (!entry.isDirectory()) {
-                    add(entry.getName(), entries.readAllBytes());
-                }
-            }
-        }
-    }
-
-    private void add(String name, byte[] content) {
+    private void add(String name, Supplier<byte[]> content) {
         resources.computeIfAbsent(name, absent -> new ArrayList<>(1)).add(content);
     }
 
@@ -89,20 +82,23 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
      */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        List<byte[]> bundled = resources.get(classFile(name));
+        List<Supplier<byte[]>> bundled = resources.get(classFile(name));
         if (bundled == null) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
-            byte[] bytes = bundled.get(0);
-            return loaded != null ? loaded : defineClass(name, bytes, 0, bytes.length);
+            if (loaded != null) {
+                return loaded;
+            }
+            byte[] bytes = bundled.get(0).get();
+            return defineClass(name, bytes, 0, bytes.length);
         }
     }
 
     @Override
     protected @Nullable URL findResource(String name) {
-        List<byte[]> found = resources.get(name);
+        List<Supplier<byte[]>> found = resources.get(name);
         return found == null ? null : url(name, found.get(0));
     }
 
@@ -113,7 +109,7 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
                 .toList());
     }
 
-    private static URL url(String name, byte[] content) {
+    private static URL url(String name, Supplier<byte[]> content) {
         URLStreamHandler handler = new URLStreamHandler() {
             @Override
             protected URLConnection openConnection(URL url) {
@@ -123,7 +119,7 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
 
                     @Override
                     public InputStream getInputStream() {
-                        return new ByteArrayInputStream(content);
+                        return new ByteArrayInputStream(content.get());
                     }
                 };
             }
