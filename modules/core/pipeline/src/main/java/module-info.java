@@ -1,8 +1,8 @@
 /**
  * The request processor chain, from the connection of a client to its responses. The server process and the simulator both run it.
  *
- * <p>The package {@code pipeline} is a complete standalone server. {@code member} makes it the member of an ensemble, {@code operator} adds
- * commands, queries, jobs and reloads, and {@code node} connects them. Each of the four uses only those before it.
+ * <p>The package {@code pipeline} has the stages. {@code member} has the components of an ensemble member, {@code operator} has commands,
+ * queries, jobs and reloads, and {@code node} wires and runs them. Each of the four uses only those before it.
  */
 @SuppressWarnings("module") // The modules that use the exports are compiled later.
 module io.zookit.pipeline {
@@ -21,8 +21,6 @@ module io.zookit.pipeline {
     requires org.slf4j;
     requires static org.jspecify;
 
-    exports io.zookit.member to
-            io.zookit.moves;
     exports io.zookit.member.peer to
             io.zookit.server;
     exports io.zookit.member.secret to

@@ -1,6 +1,6 @@
 package io.zookit.moves;
 
-import io.zookit.member.Member;
+import io.zookit.node.MemberPipeline;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.wire.RelayNotice.Kind;
@@ -18,7 +18,7 @@ final class ConnectHeartbeats implements TimedTask {
     private static final int NONE = -1;
 
     private final ServerContext server;
-    private final @Nullable Member member;
+    private final @Nullable MemberPipeline member;
     private final Set<RelayConnection> waiting = new LinkedHashSet<>();
     private long nextMillis = Long.MAX_VALUE;
 
@@ -26,7 +26,7 @@ final class ConnectHeartbeats implements TimedTask {
     private int pendingTerm = NONE;
 
     /** @param member {@code null} on a standalone server */
-    ConnectHeartbeats(ServerContext server, @Nullable Member member) {
+    ConnectHeartbeats(ServerContext server, @Nullable MemberPipeline member) {
         this.server = server;
         this.member = member;
     }

@@ -1,6 +1,6 @@
 package io.zookit.moves;
 
-import io.zookit.member.Member;
+import io.zookit.node.MemberPipeline;
 import io.zookit.node.Relays;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.stage.reply.ReplyStage;
@@ -26,14 +26,14 @@ final class RelayHeartbeats implements TimedTask {
 
     private final ServerContext server;
     private final ReplyStage replies;
-    private final @Nullable Member member;
+    private final @Nullable MemberPipeline member;
     private final Set<RelayConnection> relays = new LinkedHashSet<>();
     private volatile int count;
     private long nextMillis = Long.MAX_VALUE;
     private Runnable whenEmpty = () -> {};
 
     /** @param member {@code null} on a standalone server */
-    RelayHeartbeats(ServerContext server, ReplyStage replies, @Nullable Member member) {
+    RelayHeartbeats(ServerContext server, ReplyStage replies, @Nullable MemberPipeline member) {
         this.server = server;
         this.replies = replies;
         this.member = member;

@@ -1,9 +1,9 @@
 package io.zookit.moves;
 
-import io.zookit.member.Member;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveRecords;
 import io.zookit.model.Txn;
+import io.zookit.node.MemberPipeline;
 import io.zookit.node.RelayParts;
 import io.zookit.operation.WatchReplay;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -43,14 +43,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelayMoves {
     private final ReplicaState state;
-    private final Member member;
+    private final MemberPipeline member;
     private final MemberRole role;
     private final MoveHistory history;
     private final MemoryAccount memory;
     private final ReadExecutor reads;
     private final MoveReplay replay;
 
-    RelayMoves(RelayParts parts, Member member, MoveHistory history) {
+    RelayMoves(RelayParts parts, MemberPipeline member, MoveHistory history) {
         this.state = parts.server().state();
         this.member = member;
         this.role = member.role;

@@ -1,9 +1,9 @@
 package io.zookit.moves;
 
-import io.zookit.member.Member;
 import io.zookit.model.Id;
 import io.zookit.monitoring.metrics.Counter;
 import io.zookit.node.GatewayTrust;
+import io.zookit.node.MemberPipeline;
 import io.zookit.node.RelayParts;
 import io.zookit.node.Relays;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -26,7 +26,7 @@ final class ServerRelays implements Relays {
     private final RelayTickets tickets;
 
     /** Both {@code member} and {@code moves} are {@code null} on a standalone server, whose relays stay where they are. */
-    ServerRelays(RelayParts parts, @Nullable Member member, @Nullable RelayMoves moves, GatewayTrust trust) {
+    ServerRelays(RelayParts parts, @Nullable MemberPipeline member, @Nullable RelayMoves moves, GatewayTrust trust) {
         this.moves = moves;
         this.gateways =
                 new GatewayAdmission(List.copyOf(parts.access().schemes().values()), trust, parts.violations());

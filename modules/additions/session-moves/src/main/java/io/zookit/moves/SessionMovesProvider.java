@@ -1,8 +1,8 @@
 package io.zookit.moves;
 
-import io.zookit.member.Member;
 import io.zookit.member.state.MoveLog;
 import io.zookit.node.GatewayTrust;
+import io.zookit.node.MemberPipeline;
 import io.zookit.node.RelayParts;
 import io.zookit.node.Relays;
 import io.zookit.node.SessionMoves;
@@ -34,7 +34,7 @@ public final class SessionMovesProvider implements SessionMoves.Provider {
         }
 
         @Override
-        public Relays createRelays(RelayParts parts, Member member, GatewayTrust trust) {
+        public Relays createRelays(RelayParts parts, MemberPipeline member, GatewayTrust trust) {
             return new ServerRelays(parts, member, new RelayMoves(parts, member, history), trust);
         }
     }

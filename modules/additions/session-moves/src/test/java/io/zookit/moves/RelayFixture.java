@@ -11,7 +11,6 @@ import io.zookit.fixtures.RecordingConsensus;
 import io.zookit.fixtures.Requests;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.integrity.DataRepair;
-import io.zookit.member.Member;
 import io.zookit.member.state.EnsembleOptions;
 import io.zookit.member.state.MoveLog;
 import io.zookit.member.state.MoveRecords;
@@ -19,27 +18,20 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
-import io.zookit.node.GatewayTrust;
-import io.zookit.node.RelayParts;
+import io.zookit.node.MemberPipeline;
+import io.zookit.node.NodeInternals;
 import io.zookit.node.Relays;
-import io.zookit.node.SessionMoves;
-import io.zookit.pipeline.PipelineCore;
-import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.setup.ReaperPolicy;
-import io.zookit.pipeline.snapshot.SessionRecovery;
-import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.prepare.ConnectHandler;
-import io.zookit.pipeline.stage.reply.RequestObserver;
 import io.zookit.pipeline.thread.ThreadWorkers;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
-import io.zookit.snapshotting.Recovery;
 import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
@@ -83,8 +75,8 @@ final class RelayFixture {
     final List<String> audited = new ArrayList<>();
 
     final MoveLog history;
-    final PipelineCore core;
-    final Member member;
+    final NodeInternals core;
+    final MemberPipeline member;
 
     private final Relays relays;
     private final ConnectHandler connects;
@@ -113,34 +105,12 @@ final class RelayFixture {
                     throw new AssertionError(where, cause);
                 },
                 AuditLog.to((failed, line) -> audited.add(line), "server"));
-        EnsembleOptions ensemble = EnsembleOptions.DEFAULT;
-        SessionMoves moves = new SessionMovesProvider().forMember();
-        history = moves.log();
-        StateLoader loader = new StateLoader(parts, OPTIONS, history);
-        Recovery.Recovered<SessionRecovery> recovered = repair.recover(loader::load);
-        core = new PipelineCore(
-                parts,
-                OPTIONS,
-                loader.context(recovered, Member.newRole()),
-                recovered,
-                new AccessPlugins(parts, OPTIONS.skipAcl()),
-                Member.hooks(consensus, ensemble),
-                RequestObserver.NONE);
-        member = new Member(core, ensemble, loader, recovered, history);
-        RelayParts relayParts = new RelayParts(
-                core.server,
-                core.replies,
-                core.reads,
-                core.memory,
-                core.audit,
-                core.access,
-                parts.passwords(),
-                core.violations);
-        relays = moves.createRelays(relayParts, member, GatewayTrust.NONE);
-        connects = new ConnectHandler(
-                core.server, member.sessions(), core.replies, core.connectRate, core.dataLimit, OPTIONS);
-        apply = core.newApplyStage(
-                (write, wallMillis) -> member.sessions().applied(write.header(), write.txn(), write.connection()));
+        core = new NodeInternals(parts, OPTIONS, EnsembleOptions.DEFAULT);
+        history = (MoveLog) core.server.state().history();
+        member = core.member;
+        relays = core.relays;
+        connects = core.connects;
+        apply = core.apply();
     }
 
     /** A relay's connection. */
@@ -182,7 +152,7 @@ final class RelayFixture {
     /** Logs and applies a transaction of the leader at this learner. */
     void commitFromLeader(long sessionId, int cxid, Txn txn) {
         TxnHeader header = core.propose.nextHeader(sessionId, cxid);
-        member.pipeline.log(header.zxid(), Requests.record(header, txn));
+        member.log(header.zxid(), Requests.record(header, txn));
         core.tasks.drain();
         apply.applyUpTo(header.zxid());
     }

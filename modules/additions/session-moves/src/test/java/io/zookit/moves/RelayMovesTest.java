@@ -57,27 +57,39 @@ class RelayMovesTest {
     void theLeaderRefusesAConditionalMoveBehindAReconnectThatIsOnlyProposed() {
         become(Role.LEADING, /* fencing= */ true);
         int timeout = TIMEOUT_MILLIS;
-        fixture.member.owners.move(
-                LEARNER, new SessionMove(SESSION, MoveRecords.conditionalToken(2, 1), timeout, OptionalLong.of(0)));
-        fixture.member.owners.move(
-                LEARNER, new SessionMove(SESSION, MoveRecords.conditionalToken(2, 2), timeout, OptionalLong.of(0)));
-        fixture.member.owners.move(LEARNER + 1, new SessionMove(SESSION, MoveRecords.token(3, 1), timeout));
-        fixture.member.owners.move(
-                LEARNER, new SessionMove(SESSION, MoveRecords.conditionalToken(2, 3), timeout, OptionalLong.of(0)));
+        fixture.core
+                .owners()
+                .move(
+                        LEARNER,
+                        new SessionMove(SESSION, MoveRecords.conditionalToken(2, 1), timeout, OptionalLong.of(0)));
+        fixture.core
+                .owners()
+                .move(
+                        LEARNER,
+                        new SessionMove(SESSION, MoveRecords.conditionalToken(2, 2), timeout, OptionalLong.of(0)));
+        fixture.core.owners().move(LEARNER + 1, new SessionMove(SESSION, MoveRecords.token(3, 1), timeout));
+        fixture.core
+                .owners()
+                .move(
+                        LEARNER,
+                        new SessionMove(SESSION, MoveRecords.conditionalToken(2, 3), timeout, OptionalLong.of(0)));
 
         assertEquals(
                 List.of(MOVED, MOVED, MOVED, MoveRecords.SUPERSEDED),
                 fixture.core.proposals.queue().stream().map(PendingTxn::txn).toList());
-        assertFalse(fixture.member.owners.claim(LEARNER, SESSION));
+        assertFalse(fixture.core.owners().claim(LEARNER, SESSION));
     }
 
     @Test
     void theLeaderRefusesAConditionalMoveFromBeforeItsHistory() {
         become(Role.LEADING, /* fencing= */ true);
         fixture.history.unloggedUpTo(5);
-        fixture.member.owners.move(
-                LEARNER,
-                new SessionMove(SESSION, MoveRecords.conditionalToken(2, 1), TIMEOUT_MILLIS, OptionalLong.of(4)));
+        fixture.core
+                .owners()
+                .move(
+                        LEARNER,
+                        new SessionMove(
+                                SESSION, MoveRecords.conditionalToken(2, 1), TIMEOUT_MILLIS, OptionalLong.of(4)));
 
         assertEquals(
                 MoveRecords.UNVERIFIED, fixture.core.proposals.queue().element().txn());
@@ -144,7 +156,7 @@ class RelayMovesTest {
         fixture.core.replies.flush();
         assertTrue(lastNotice(relay).has(RelayNotice.MOVABLE));
 
-        fixture.member.attributes.reported(List.of(new MemberReport(2, true, true, leader.own())));
+        fixture.core.attributes().reported(List.of(new MemberReport(2, true, true, leader.own())));
         fixture.consensus.drainCalls();
         fixture.runTimers(1_000, relay);
         fixture.core.replies.flush();
@@ -207,7 +219,7 @@ class RelayMovesTest {
         fixture.core.replies.flush();
         assertEquals(List.of(), relay.transport().frames());
 
-        fixture.member.pipeline.handle(new ReplicaEvent.ResponseReceived(LeaseMessages.response(List.of())));
+        fixture.member.handle(new ReplicaEvent.ResponseReceived(LeaseMessages.response(List.of())));
         fixture.core.tasks.drain();
         fixture.core.replies.flush();
 

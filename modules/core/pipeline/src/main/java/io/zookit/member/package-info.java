@@ -1,4 +1,4 @@
-/** Makes a pipeline the member of an ensemble. Start reading at {@link io.zookit.member.MemberPipeline}. */
+/** The components that only an ensemble member has. They are called by {@link io.zookit.node.MemberPipeline}. */
 @NullMarked
 package io.zookit.member;
 

@@ -1,16 +1,17 @@
 package io.zookit.node;
 
-import io.zookit.member.Member;
 import io.zookit.member.state.MoveLog;
 
 /** Lets relays move their sessions to and from one member. The module {@code session-moves} provides it. The defaults move nothing. */
 public interface SessionMoves {
+    SessionMoves NONE = new SessionMoves() {};
+
     /** The service of the module. */
     interface Provider {
         Provider OMITTED = new Provider() {};
 
         default SessionMoves forMember() {
-            return new SessionMoves() {};
+            return NONE;
         }
 
         /** Returns the relays of a standalone server, which use the protocol but stay where they are. */
@@ -24,7 +25,7 @@ public interface SessionMoves {
         return MoveLog.NONE;
     }
 
-    default Relays createRelays(RelayParts parts, Member member, GatewayTrust trust) {
+    default Relays createRelays(RelayParts parts, MemberPipeline member, GatewayTrust trust) {
         return Relays.NONE;
     }
 }

@@ -3,23 +3,18 @@ package io.zookit.node;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.tree.DataTree;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 
 /** Exposes a server's state to simulation tests. Use it only while the simulated pipeline is paused between steps. */
 public final class StateView {
     private final ReplicaState state;
-    private final MemoryAccount memory;
-    private final IntSupplier waiting;
-    private final LongSupplier roleSinceMillis;
+    private final Node node;
 
-    StateView(ReplicaState state, MemoryAccount memory, IntSupplier waiting, LongSupplier roleSinceMillis) {
-        this.state = state;
-        this.memory = memory;
-        this.waiting = waiting;
-        this.roleSinceMillis = roleSinceMillis;
+    StateView(Node node) {
+        this.state = node.server.state();
+        this.node = node;
     }
 
     /** Returns the committed tree. A state reload replaces the instance. */
@@ -43,12 +38,12 @@ public final class StateView {
 
     /** Returns the number of clients that are waiting for a response from the leader. */
     public int waiting() {
-        return waiting.getAsInt();
+        return member().waitingClients();
     }
 
     /** Returns when the current role or election began, in milliseconds of the monotonic clock. */
     public long roleSinceMillis() {
-        return roleSinceMillis.getAsLong();
+        return member().roles.sinceMillis();
     }
 
     /** Returns the number of registered watches. */
@@ -57,6 +52,10 @@ public final class StateView {
     }
 
     public MemoryAccount memory() {
-        return memory;
+        return node.memory;
+    }
+
+    private MemberPipeline member() {
+        return Objects.requireNonNull(node.member, "a standalone server has no leader");
     }
 }

@@ -1,4 +1,4 @@
-/** Wires a pipeline, its replication, the operators and the additions into one server. */
+/** The request processor chain, {@link io.zookit.node.RequestPipeline}, and the wiring of one server, {@link io.zookit.node.Node}. */
 @NullMarked
 package io.zookit.node;
 

@@ -46,7 +46,7 @@ public final class Administration implements StateAccess, AutoCloseable {
     private final MemoryAccount memory;
     private final AtomicBoolean restoring = new AtomicBoolean();
 
-    Administration(
+    public Administration(
             Inspection inspection,
             PipelineFacts facts,
             AccessControl access,

@@ -1,8 +1,8 @@
 package io.zookit.operator;
 
-import io.zookit.member.Member;
 import io.zookit.member.peer.DigestReports;
 import io.zookit.member.state.MemberAttributes;
+import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.model.ErrorCode;
 import io.zookit.operation.Caller;
@@ -26,7 +26,6 @@ public final class MemberController implements MemberControl {
     private static final Logger LOG = LoggerFactory.getLogger(MemberController.class);
 
     private final long serverId;
-    private final Member member;
     private final MemberRole role;
     private final Collection<ClientConnection> connections;
     private final Consumer<ClientConnection> dismiss;
@@ -37,23 +36,19 @@ public final class MemberController implements MemberControl {
 
     /** @param dismiss closes a connection, so that its client continues at another member */
     public MemberController(
+            MemberContext server,
             long serverId,
-            Member member,
+            MemberAttributes attributes,
             Collection<ClientConnection> connections,
             StateTaskQueue tasks,
             Consumer<ClientConnection> dismiss) {
-        this.member = member;
         this.serverId = serverId;
-        this.attributes = member.attributes;
-        this.role = member.role;
-        this.consensus = member.consensus;
+        this.attributes = attributes;
+        this.role = server.role();
+        this.consensus = server.ensemble();
         this.connections = connections;
         this.dismiss = dismiss;
         this.tasks = tasks;
-    }
-
-    Member member() {
-        return member;
     }
 
     /** Returns the result of the last transfer in lowercase, {@code pending}, or {@code null} if none was requested. */

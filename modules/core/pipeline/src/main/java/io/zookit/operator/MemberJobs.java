@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadFactory;
  *
  * <p>Used only by the state thread, except for {@link #close}.
  */
-final class MemberJobs implements TimedTask, AutoCloseable {
+public final class MemberJobs implements TimedTask, AutoCloseable {
     /** The limit for each kind, so that history queries cannot keep an operator from freeing disk space. */
     static final int JOBS_MAX = 4;
 
@@ -36,7 +36,7 @@ final class MemberJobs implements TimedTask, AutoCloseable {
     private long nextId;
 
     /** @param kinds the job that each kind of query starts */
-    MemberJobs(Map<MemberQuery.Kind, MemberJob> kinds, ServerClock clock, ThreadFactory threads) {
+    public MemberJobs(Map<MemberQuery.Kind, MemberJob> kinds, ServerClock clock, ThreadFactory threads) {
         this.kinds = kinds;
         this.clock = clock;
         this.threads = threads;

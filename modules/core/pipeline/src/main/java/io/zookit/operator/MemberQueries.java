@@ -58,7 +58,7 @@ public final class MemberQueries implements QueryControl, TimedTask {
      * @param handler executes a query on this server
      * @param mailbox reaches the other members; {@code null} on a standalone server
      */
-    MemberQueries(
+    public MemberQueries(
             ServerClock clock,
             long serverId,
             Function<MemberQuery, Map<String, ?>> handler,

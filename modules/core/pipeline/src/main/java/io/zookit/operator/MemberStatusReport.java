@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * leader's. It omits the digest itself, because changes in the digest would reveal checksums of protected znodes. Used
  * on the state thread.
  */
-record MemberStatusReport(
+public record MemberStatusReport(
         PipelineOptions options,
         DataRepair repair,
         DiskSpaceMonitor diskSpace,
@@ -71,16 +71,16 @@ record MemberStatusReport(
         if (ensemble != null) {
             facts.currentWait().ifPresent(wait -> addWait(wait, ensemble, status));
             status.set(Field.ID, options.runtime().serverId())
-                    .setText(Field.RECONFIG_ENABLED, ensemble.reconfigEnabled())
+                    .setText(Field.RECONFIG_ENABLED, ensemble.sharedSettings().ownValue("reconfigEnabled"))
                     .set(Field.AUTOCREATE, options.runtime().createsDatabase())
-                    .set(Field.SHADOW, ensemble.isShadow())
+                    .set(Field.SHADOW, ensemble.sessions().isShadow())
                     .set(
                             Field.EPOCH,
                             facts.serves()
                                     ? Long.valueOf(Zxid.epoch(facts.role().epochZxid()))
                                     : null)
                     .set(Field.DRAINING, facts.isDraining())
-                    .set(Field.TRANSFER, ensemble.lastTransfer());
+                    .set(Field.TRANSFER, ensemble.controller().lastTransfer());
         } else if (storage.fork() != null) {
             options.runtime().formerServerId().ifPresent(id -> status.set(Field.FORMER_ID, id));
         }
@@ -109,7 +109,7 @@ record MemberStatusReport(
 
     /** Returns the stored membership if the edited server lines wait for a quorum of it, or else an empty string. */
     private String previousMembership(EnsembleMemberFacts ensemble) {
-        byte[] stored = ensemble.currentWait().reason() == WaitReason.NO_PREVIOUS_QUORUM
+        byte[] stored = ensemble.waitReport().current().reason() == WaitReason.NO_PREVIOUS_QUORUM
                 ? repair.storage().values().get(StoredValue.MEMBERSHIP.key())
                 : null;
         return stored == null ? "" : new String(stored, StandardCharsets.UTF_8);
@@ -142,7 +142,7 @@ record MemberStatusReport(
         }
         if (ensemble != null) {
             status.previousConfig(facts.serves() ? "" : previousMembership(ensemble))
-                    .setText(Field.DIGEST, ensemble.digestStatus())
+                    .setText(Field.DIGEST, ensemble.digestStatus().get())
                     .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
             ensemble.describe(options.runtime().serverId(), status);
         }

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ensemble the data of an ensemble member, or {@code null} on a standalone server
  */
-record PipelineFacts(
+public record PipelineFacts(
         ServerContext server,
         PipelineParts parts,
         PipelineOptions options,
@@ -74,7 +74,7 @@ record PipelineFacts(
     private static final long ENDING = -1;
 
     /** The time of the startup on both clocks. */
-    record Startup(long monotonicMillis, long wallMillis) {
+    public record Startup(long monotonicMillis, long wallMillis) {
         /** Returns a number that differs between servers, even if they have the same id and data. */
         long instance() {
             return (monotonicMillis * 0x9e3779b97f4a7c15L) ^ wallMillis;
@@ -115,7 +115,9 @@ record PipelineFacts(
 
     @Override
     public Optional<Wait> currentWait() {
-        return ensemble == null || serves() ? Optional.empty() : Optional.of(ensemble.currentWait());
+        return ensemble == null || serves()
+                ? Optional.empty()
+                : Optional.of(ensemble.waitReport().current());
     }
 
     @Override
@@ -126,7 +128,7 @@ record PipelineFacts(
 
     @Override
     public boolean isDraining() {
-        return ensemble != null && ensemble.isDraining();
+        return ensemble != null && ensemble.role().isDraining();
     }
 
     @Override
@@ -242,7 +244,7 @@ record PipelineFacts(
 
     @Override
     public @Nullable Map<Long, List<Long>> localSessionsByExpiry() {
-        return ensemble != null && ensemble.opensLocalSessions() ? byExpiry(state().localSessions()) : null;
+        return ensemble != null && ensemble.sessions().opensLocal() ? byExpiry(state().localSessions()) : null;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.zookit.operator;
 
-import io.zookit.member.Member;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.spi.consensus.MemberReport;
@@ -8,24 +7,21 @@ import io.zookit.wire.MemberQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Executes a {@link MemberQuery} on this server. Not thread-safe; used only by the state thread. */
-final class QueryExecutor {
+public final class QueryExecutor {
     private final PipelineFacts facts;
     private final SessionRoute sessions;
-    private final @Nullable Member member;
     private final MemberJobs jobs;
 
-    QueryExecutor(PipelineFacts facts, SessionRoute sessions, @Nullable Member member, MemberJobs jobs) {
+    public QueryExecutor(PipelineFacts facts, SessionRoute sessions, MemberJobs jobs) {
         this.facts = facts;
         this.sessions = sessions;
-        this.member = member;
         this.jobs = jobs;
     }
 
     /** Returns the fields of the result. */
-    Map<String, ?> execute(MemberQuery query) {
+    public Map<String, ?> execute(MemberQuery query) {
         return switch (query.kind()) {
             case MEMBERS -> members();
             case STATUS ->
@@ -40,19 +36,24 @@ final class QueryExecutor {
 
     private Map<String, ?> members() {
         long serverId = facts.options().runtime().serverId();
+        EnsembleMemberFacts member = facts.ensemble();
         List<Map<String, Object>> members = new ArrayList<>();
         members.add(Map.of("id", serverId, "leads", facts.role().leads()));
         if (member != null) {
-            for (MemberReport other : member.attributes.reports()) {
+            for (MemberReport other : member.attributes().reports()) {
                 if (other.id() != serverId) {
                     members.add(Map.of(
                             "id",
                             other.id(),
                             "leads",
-                            member.role.serves() && StatusAttributes.leads(other, member.role)));
+                            member.role().serves() && StatusAttributes.leads(other, member.role())));
                 }
             }
         }
-        return Map.of("members", members, "incapable_leader", member != null && member.mailbox.hasIncapableLeader());
+        return Map.of(
+                "members",
+                members,
+                "incapable_leader",
+                member != null && member.mailbox().hasIncapableLeader());
     }
 }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used only by the state thread, except for {@link #close}.
  */
-final class ReloadRequests implements ReloadControl, AutoCloseable {
+public final class ReloadRequests implements ReloadControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadRequests.class);
     private static final int QUEUED_MAX = 4;
     private static final int REPORTS_MAX = 16;
@@ -35,7 +35,7 @@ final class ReloadRequests implements ReloadControl, AutoCloseable {
     private final ConfigReloader reloader;
 
     /** @param random generates the ids, so that a client that moves to another server does not find another's report */
-    ReloadRequests(ConfigReloader reloader, ThreadFactory threads, RandomGenerator random) {
+    public ReloadRequests(ConfigReloader reloader, ThreadFactory threads, RandomGenerator random) {
         this.reloader = reloader;
         this.thread = new ThreadPoolExecutor(
                 0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUED_MAX), threads);

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
  *
  * <p>Thread-safe, but the call blocks, so pipeline threads must not use it.
  */
-final class SessionlessAuthenticator implements AutoCloseable {
+public final class SessionlessAuthenticator implements AutoCloseable {
     private final Map<String, AuthScheme> schemes;
     private final List<IdentityGrant> grants;
     private final int timeoutMillis;
@@ -40,7 +40,7 @@ final class SessionlessAuthenticator implements AutoCloseable {
      * @param grants the plugins that may grant additional identities
      * @param timeoutMillis the time limit for a scheme
      */
-    SessionlessAuthenticator(
+    public SessionlessAuthenticator(
             Map<String, AuthScheme> schemes,
             List<IdentityGrant> grants,
             int timeoutMillis,

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
  */
-final class SnapshotRestorer {
+public final class SnapshotRestorer {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRestorer.class);
     /** The maximum number of znode comparisons in one task of the state thread. */
     private static final int COMPARISONS_PER_TASK = 2_000;
@@ -51,7 +51,7 @@ final class SnapshotRestorer {
     private final Summary restoreMillis;
     private final AtomicLong failures = new AtomicLong();
 
-    SnapshotRestorer(
+    public SnapshotRestorer(
             Inspection inspection,
             PipelineFacts facts,
             OutstandingProposals proposals,

@@ -1,4 +1,4 @@
-/** The request processor chain of a standalone server. Start reading at {@link io.zookit.pipeline.RequestPipeline}. */
+/** The stages of the request processor chain, and the components that every server has. They are called by {@link io.zookit.node.RequestPipeline}. */
 @NullMarked
 package io.zookit.pipeline;
 

@@ -18,7 +18,6 @@ import io.zookit.member.state.EnsembleOptions;
 import io.zookit.member.state.MemberChannel;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
-import io.zookit.member.state.MoveLog;
 import io.zookit.member.state.MoveRecords;
 import io.zookit.member.state.SessionScope;
 import io.zookit.member.write.LeaderRequestHandler;
@@ -27,10 +26,10 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.node.MemberPipeline;
+import io.zookit.node.NodeInternals;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
-import io.zookit.pipeline.PipelineCore;
-import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.Limits;
@@ -39,21 +38,17 @@ import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.setup.ReaperPolicy;
-import io.zookit.pipeline.snapshot.SessionRecovery;
-import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.log.LogQueue;
 import io.zookit.pipeline.stage.prepare.ConnectHandler;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ReplyStage;
-import io.zookit.pipeline.stage.reply.RequestObserver;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.thread.ThreadWorkers;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
-import io.zookit.snapshotting.Recovery;
 import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
@@ -97,7 +92,7 @@ public final class MemberFixture {
     /** The lines of the audit log. */
     public final List<String> audited = new ArrayList<>();
 
-    public final PipelineCore core;
+    public final NodeInternals core;
     public final ReplicaState state;
     public final MemoryAccount memory;
     public final RunQueue runQueue;
@@ -106,7 +101,7 @@ public final class MemberFixture {
     public final ResponseSequencer responses;
     public final ConnectHandler connects;
 
-    public final Member member;
+    public final MemberPipeline member;
     public final MemberContext server;
     public final MemberRole role;
     public final MemberChannel channel;
@@ -147,17 +142,8 @@ public final class MemberFixture {
                 AuditLog.to((failed, line) -> audited.add(line), "server"));
         EnsembleOptions ensemble =
                 new EnsembleOptions(true, 1_000, EnsembleOptions.NEVER, scope, true, LOG_SLOTS, Map.of());
-        StateLoader loader = new StateLoader(parts, OPTIONS, MoveLog.NONE);
-        Recovery.Recovered<SessionRecovery> recovered = repair.recover(loader::load);
-        core = new PipelineCore(
-                parts,
-                OPTIONS,
-                loader.context(recovered, Member.newRole()),
-                recovered,
-                new AccessPlugins(parts, OPTIONS.skipAcl()),
-                Member.hooks(consensus, ensemble),
-                RequestObserver.NONE);
-        member = new Member(core, ensemble, loader, recovered, MoveLog.NONE);
+        core = new NodeInternals(parts, OPTIONS, ensemble);
+        member = core.member;
 
         state = core.server.state();
         memory = core.memory;
@@ -167,15 +153,15 @@ public final class MemberFixture {
         responses = core.responses;
         role = member.role;
         server = new MemberContext(state, role, clock, core.server.metrics(), consensus);
-        channel = member.channel;
-        forwarder = member.forwarder;
-        leader = member.leader;
+        channel = core.channel();
+        forwarder = core.forwarder();
+        leader = core.leader();
         sessions = member.sessions();
         tracker = sessions.tracker();
-        owners = member.owners;
+        owners = core.owners();
         leases = member.leases;
-        apply = member.apply;
-        connects = new ConnectHandler(core.server, sessions, replies, core.connectRate, core.dataLimit, OPTIONS);
+        apply = core.apply();
+        connects = core.connects;
     }
 
     /** A client's connection. */

@@ -28,7 +28,7 @@ class MemberMetricsTest {
 
     @Test
     void aLeaderMeasuresItsCommitsWatchesAndSessions() {
-        fixture.member.roles.begin(Role.LEADING, 1, 0, OptionalLong.empty());
+        fixture.core.roles().begin(Role.LEADING, 1, 0, OptionalLong.empty());
         MemberFixture.Client client = fixture.open();
         fixture.commit();
         fixture.state.watches().addChild("/", client.connection);

@@ -51,13 +51,13 @@ class MemberPipelineTest {
                 new ReplicaEvent.RepairRefused("a test"));
         for (ReplicaEvent event : events) {
             MemberFixture fixture = new MemberFixture();
-            fixture.member.pipeline.handle(event);
+            fixture.member.handle(event);
             fixture.core.tasks.drain();
         }
 
         // The fixture throws the fatal errors that it receives.
         ReplicaEvent stop = new ReplicaEvent.Stopped("a test");
-        assertThrows(AssertionError.class, () -> new MemberFixture().member.pipeline.handle(stop));
+        assertThrows(AssertionError.class, () -> new MemberFixture().member.handle(stop));
         assertEquals(
                 records(ReplicaEvent.class).collect(Collectors.toSet()),
                 Stream.concat(events.stream(), Stream.of(stop))

@@ -27,7 +27,7 @@ class RequestPipelineTest {
         Request write = Requests.request(OpCode.CLOSE_SESSION, 1, new byte[0]);
         fixture.memory.chargeRequest(client.connection.memory(), write.heapBytes());
         client.connection.queue().add(write);
-        StandaloneFixture.pipeline(fixture.core, fixture.standalone).startNext(client.connection);
+        fixture.core.pipeline().startNext(client.connection);
         assertTrue(fixture.proposals.queue().isEmpty());
         assertEquals(1, fixture.proposals.lastZxid());
         assertEquals(0, fixture.memory.clientBytes());

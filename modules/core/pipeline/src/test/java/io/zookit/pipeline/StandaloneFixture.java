@@ -15,42 +15,30 @@ import io.zookit.model.Txn;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
-import io.zookit.monitoring.fourletter.FourLetterCommand;
-import io.zookit.monitoring.fourletter.FourLetterCommands;
-import io.zookit.operation.Operations;
+import io.zookit.node.NodeInternals;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
-import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.session.StandaloneSessions;
-import io.zookit.pipeline.setup.ConsensusHooks;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.setup.ReaperPolicy;
-import io.zookit.pipeline.snapshot.SessionRecovery;
-import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
-import io.zookit.pipeline.stage.decode.CommandHandler;
-import io.zookit.pipeline.stage.log.LogQueue;
 import io.zookit.pipeline.stage.prepare.ConnectHandler;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ReplyStage;
-import io.zookit.pipeline.stage.reply.RequestObserver;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
-import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.pipeline.thread.ThreadWorkers;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
-import io.zookit.snapshotting.Recovery;
 import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
@@ -65,10 +53,9 @@ import java.util.Random;
 
 /** A standalone server that the test drives: without threads, and with a consensus that only records calls. */
 public final class StandaloneFixture {
-    /** The log ring leaves 100 credits. */
     public static final PipelineOptions OPTIONS = new PipelineOptions(
             4,
-            100 + LogQueue.SPARE_SLOTS,
+            128,
             1 << 20,
             10_000,
             4 << 20,
@@ -88,29 +75,9 @@ public final class StandaloneFixture {
             Limits.none(),
             RuntimeInfo.UNKNOWN);
 
-    private static final int LOG_SLOTS = 128;
-
-    private static final CommandHandler NO_COMMANDS = new CommandHandler() {
-        @Override
-        public FourLetterCommands commands() {
-            return new FourLetterCommands("srvr"::equals);
-        }
-
-        @Override
-        public void submit(ClientConnection connection, FourLetterCommand command) {
-            throw new AssertionError("no command was sent");
-        }
-
-        @Override
-        public boolean isResponding(ClientConnection connection) {
-            return false;
-        }
-    };
-
     public final ManualClock clock = new ManualClock(10_000);
     public final RecordingConsensus consensus = new RecordingConsensus();
-    public final PipelineCore core = core(parts(new QueuedTransport(), consensus, clock, List.of(), List.of()));
-    public final Standalone standalone = new Standalone(core);
+    public final NodeInternals core = core(parts(new QueuedTransport(), consensus, clock, List.of(), List.of()));
 
     public final ServerContext server = core.server;
     public final ServerRole role = server.role();
@@ -122,13 +89,10 @@ public final class StandaloneFixture {
     public final OutstandingProposals proposals = core.proposals;
     public final ReplyStage replies = core.replies;
     public final ResponseSequencer responses = core.responses;
-    public final StandaloneSessions sessions = standalone.sessions();
+    public final StandaloneSessions sessions = (StandaloneSessions) core.sessions();
     public final SessionTracker tracker = sessions.tracker();
-
-    // A pipeline keeps its own instance private.
-    public final ConnectHandler connects =
-            new ConnectHandler(server, sessions, replies, core.connectRate, core.dataLimit, OPTIONS);
-    private final ApplyStage apply = standalone.apply();
+    public final ConnectHandler connects = core.connects;
+    private final ApplyStage apply = core.apply();
 
     public StandaloneFixture() {}
 
@@ -163,23 +127,9 @@ public final class StandaloneFixture {
                 AuditLog.off());
     }
 
-    /** Recovers the state and builds the core, as a standalone server does at startup. */
-    public static PipelineCore core(PipelineParts parts) {
-        StateLoader loader = new StateLoader(parts, OPTIONS, TxnHistory.NONE);
-        Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(loader::load);
-        return new PipelineCore(
-                parts,
-                OPTIONS,
-                loader.context(recovered, new ServerRole()),
-                recovered,
-                new AccessPlugins(parts, OPTIONS.skipAcl()),
-                new ConsensusHooks(ConsensusHooks.standalone(false).reconfig(), () -> {}, LOG_SLOTS),
-                RequestObserver.NONE);
-    }
-
-    /** Builds a pipeline that has only the standard operations, and no four-letter commands. */
-    public static RequestPipeline pipeline(PipelineCore core, Replication replication) {
-        return new RequestPipeline(core, replication, new Operations(), NO_COMMANDS, ProtocolSelector.PLAIN);
+    /** Builds a standalone server. */
+    public static NodeInternals core(PipelineParts parts) {
+        return new NodeInternals(parts, OPTIONS, null);
     }
 
     /** A client's connection. */
@@ -243,7 +193,7 @@ public final class StandaloneFixture {
 
     /** Proposes a write of a client. */
     public void write(Client client, OpCode code, byte[] body) {
-        standalone.write(client.connection, (WriteRequest<?>) Requests.request(code, 1, body));
+        core.write(client.connection, (WriteRequest<?>) Requests.request(code, 1, body));
     }
 
     /** Commits and applies all proposals. */

@@ -41,7 +41,7 @@ final class EnsembleStatusCommand {
 
     EnsembleStatusCommand(Node node, ThreadFactory threads) {
         this.node = node;
-        this.inspection = node.operators().inspection;
+        this.inspection = node.inspection();
         this.threads = threads;
     }
 
@@ -85,8 +85,7 @@ final class EnsembleStatusCommand {
 
         @Override
         public Optional<MemberStatus> relayed(long serverId) {
-            return node.operators()
-                    .queries
+            return node.queries()
                     .submit(serverId, StatusQuery.COMPLETE)
                     .thenApply(json -> StatusQuery.status(Fields.parse(json)))
                     .completeOnTimeout(Optional.empty(), PROBE_MILLIS, TimeUnit.MILLISECONDS)

@@ -83,7 +83,7 @@ final class IntegrityJob implements JobRunner.Job {
         if (node.isStandalone()) {
             repair.runsStandalone();
         }
-        this.scrubber = new Scrubber(repair, node.operators().administration::rewriteSnapshot, this::checkAborted);
+        this.scrubber = new Scrubber(repair, node.administration()::rewriteSnapshot, this::checkAborted);
         this.intervalMillis = TimeUnit.SECONDS.toMillis(StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.number(config));
         this.isIntervalAdaptive = !StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.isSet(config);
         this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;

@@ -53,7 +53,7 @@ final class ManagementView implements WatchedServer {
 
     private @Nullable Inspection inspection() {
         Serving current = serving;
-        return current == null ? null : current.node().operators().inspection;
+        return current == null ? null : current.node().inspection();
     }
 
     /** Returns the components, unless the server is starting or has stopped. */
@@ -138,7 +138,7 @@ final class ManagementView implements WatchedServer {
     public CommandAnswer run(String command, Map<String, String> parameters) {
         return active().map(current -> command.equals(EnsembleStatusCommand.NAME)
                         ? current.status().run()
-                        : current.node().operators().inspection.run(command, parameters, List.of()))
+                        : current.node().inspection().run(command, parameters, List.of()))
                 .orElseGet(Inspection::notServing);
     }
 
@@ -150,7 +150,7 @@ final class ManagementView implements WatchedServer {
 
     @Override
     public Optional<StateAccess> state() {
-        return trusted().map(current -> current.node().operators().administration);
+        return trusted().map(current -> current.node().administration());
     }
 
     @Override

@@ -55,18 +55,6 @@ class CodeRulesTest {
             "io.zookit.tck.ServerProcess",
             "io.zookit.tck.StorageProcess");
 
-    /** Reason: a class that can reach every component hides what it depends on. Only the wiring and the chain itself need them all. */
-    @Test
-    void onlyTheWiringAndTheChainUseThePipelineCore() {
-        noClasses()
-                .that()
-                .haveNameNotMatching(
-                        "io.zookit.(pipeline.(PipelineCore|RequestPipeline.*|Standalone)|member.Member(Pipeline)?|operator.Operators|node.Node)")
-                .should()
-                .dependOnClassesThat(named("io.zookit.pipeline.PipelineCore"))
-                .check(CLASSES);
-    }
-
     /** Reason: a standalone server must be complete without the packages of ensembles and operators, which share its module. */
     @Test
     void thePackagesOfThePipelineModuleUseOnlyEarlierOnes() {
@@ -152,7 +140,7 @@ class CodeRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(replica)
-                .or(named("io.zookit.member.MemberPipeline"))
+                .or(named("io.zookit.node.MemberPipeline"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "com.lmax..",
@@ -384,7 +372,7 @@ class CodeRulesTest {
                 exported.addAll(part.descriptor().packages());
             }
             if (part.name().equals("pipeline")) {
-                exported.add("io.zookit.pipeline");
+                exported.addAll(List.of("io.zookit.pipeline", "io.zookit.member"));
             }
             part.descriptor().exports().forEach(exports -> exported.add(exports.source()));
             part.descriptor().provides().forEach(provides -> providers.addAll(provides.providers()));

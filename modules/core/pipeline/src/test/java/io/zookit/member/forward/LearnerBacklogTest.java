@@ -10,7 +10,6 @@ import io.zookit.member.MemberFixture.Client;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.operation.Request;
-import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.spi.consensus.Role;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ class LearnerBacklogTest {
 
     @Test
     void aLearnerForwardsWritesBehindAnyBacklogOfTheLeadersTransactions() {
-        fixture.member.roles.begin(Role.LEADING, 1, 0, OptionalLong.empty());
+        fixture.core.roles().begin(Role.LEADING, 1, 0, OptionalLong.empty());
         Client client = fixture.open();
         fixture.commit();
         fixture.role.become(Role.FOLLOWING, 1);
@@ -46,7 +45,6 @@ class LearnerBacklogTest {
         fixture.memory.chargeRequest(client.connection.memory(), write.heapBytes());
         client.connection.queue().add(write);
         fixture.runQueue.wake(client.connection);
-        StandaloneFixture.pipeline(fixture.core, fixture.member.pipeline);
         fixture.core.executor.runInline();
         assertEquals(1, client.connection.forwardedWrites().size());
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class StateReloaderTest {
     private final MemberFixture fixture = new MemberFixture();
-    private final EnsembleReplica replica = fixture.member.pipeline;
+    private final EnsembleReplica replica = fixture.member;
 
     @Test
     void aTruncationThatKeepsTheStateCausesASnapshot() {

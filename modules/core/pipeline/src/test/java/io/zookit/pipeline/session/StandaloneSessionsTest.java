@@ -201,7 +201,7 @@ class StandaloneSessionsTest {
         fixture.write(first, OpCode.CREATE, Requests.create("/a", false));
         Client second = fixture.resume(first.sessionId());
         second.connection.queue().add(Requests.request(OpCode.EXISTS, 7, Requests.read("/a", false)));
-        StandaloneFixture.pipeline(fixture.core, fixture.standalone).startNext(second.connection);
+        fixture.core.pipeline().startNext(second.connection);
         assertAttached(first.sessionId(), second);
 
         fixture.commit();

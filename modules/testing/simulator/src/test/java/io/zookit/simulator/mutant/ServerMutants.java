@@ -17,8 +17,8 @@ final class ServerMutants {
                     List.of(new Edit(
                             PIPELINE,
                             "MemberPipeline",
-                            "core.logQueue.publishNow(zxid, record);",
-                            "core.logQueue.publishNow(zxid, record);\n        commit.committed(zxid);"))),
+                            "node.logQueue.publishNow(zxid, record);",
+                            "node.logQueue.publishNow(zxid, record);\n        commit.committed(zxid);"))),
             entry(
                     Mutant.APPLY_SKIPS_ONE,
                     List.of(
@@ -54,7 +54,7 @@ final class ServerMutants {
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
-                            new Edit(PIPELINE, "MemberPipeline", "/ 4;\n        core.snapshots.suspend();", "/ 4;"),
+                            new Edit(PIPELINE, "MemberPipeline", "/ 4;\n        node.snapshots.suspend();", "/ 4;"),
                             new Edit(
                                     PIPELINE,
                                     "SnapshotSchedule",
@@ -78,11 +78,7 @@ final class ServerMutants {
                                     "PrepareStage",
                                     "private RequestLimits limits;",
                                     "private RequestLimits limits; public io.zookit.pipeline.stage.reply.ResponseSequencer responses;"),
-                            new Edit(
-                                    PIPELINE,
-                                    "PipelineCore",
-                                    "reaper = new",
-                                    "prepare.responses = responses; reaper = new"),
+                            new Edit(PIPELINE, "Node", "reaper = new", "prepare.responses = responses; reaper = new"),
                             new Edit(
                                     PIPELINE,
                                     "PrepareStage",

@@ -5,8 +5,6 @@ import io.zookit.pipeline.connection.ClientConnection;
 
 /** Observes the requests of clients, without affecting them. Called on the state thread. */
 public interface RequestObserver {
-    RequestObserver NONE = new RequestObserver() {};
-
     /**
      * Called after a response has been written.
      *

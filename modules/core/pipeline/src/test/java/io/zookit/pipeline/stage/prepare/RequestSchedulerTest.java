@@ -11,13 +11,14 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
-import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.cycle.SlowClients;
+import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import io.zookit.pipeline.stage.decode.PausedConnections;
+import io.zookit.pipeline.stage.log.LogQueue;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import java.nio.ByteBuffer;
@@ -67,23 +68,13 @@ class RequestSchedulerTest {
             fixture.violations,
             new WriteRoute() {
                 @Override
-                public void write(ClientConnection connection, WriteRequest<?> request) {
-                    throw new AssertionError("only the pipeline writes");
-                }
-
-                @Override
-                public void sync(ClientConnection connection, Request request) {
-                    throw new AssertionError("only the pipeline syncs");
-                }
-
-                @Override
                 public boolean holdsRequests(ClientConnection connection) {
                     return electing;
                 }
             });
-    private final RequestScheduler scheduler = new RequestScheduler(
-            fixture.runQueue, conditions, StandaloneFixture.pipeline(fixture.core, fixture.standalone), clock);
-    private final PausedConnections paused = new PausedConnections(fixture.memory, fixture.standalone.largeWrites());
+    private final RequestScheduler scheduler =
+            new RequestScheduler(fixture.runQueue, conditions, fixture.core.pipeline(), clock);
+    private final PausedConnections paused = new PausedConnections(fixture.memory, LargeWriteGate.OPEN);
     private final SlowClients slowClients =
             new SlowClients(outboundBuffers, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);
     private final List<ClientConnection> drainedConnections = new ArrayList<>();
@@ -177,7 +168,7 @@ class RequestSchedulerTest {
         Client occasional = openSession();
         queueWrites(writer, 500);
         runCycle();
-        assertTrue(queuedRequestCount(writer) > 400);
+        assertTrue(queuedRequestCount(writer) > 500 - StandaloneFixture.OPTIONS.logRingSize() + LogQueue.SPARE_SLOTS);
         assertFalse(scheduler.hasWork());
 
         queueReads(reader, OpCode.EXISTS, "/", 3);

@@ -1,4 +1,4 @@
-package io.zookit.member;
+package io.zookit.node;
 
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Summary;

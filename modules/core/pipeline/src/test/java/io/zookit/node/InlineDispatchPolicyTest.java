@@ -1,4 +1,4 @@
-package io.zookit.member;
+package io.zookit.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

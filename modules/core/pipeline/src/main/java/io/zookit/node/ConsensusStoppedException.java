@@ -1,4 +1,4 @@
-package io.zookit.member;
+package io.zookit.node;
 
 /** Signals that the consensus has stopped permanently. The message gives the reason. */
 final class ConsensusStoppedException extends RuntimeException {

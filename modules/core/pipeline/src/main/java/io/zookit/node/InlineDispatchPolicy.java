@@ -1,4 +1,4 @@
-package io.zookit.member;
+package io.zookit.node;
 
 import io.zookit.pipeline.thread.StateExecutor;
 import java.util.concurrent.atomic.AtomicLong;
