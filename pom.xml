@@ -59,7 +59,6 @@
         <module>modules/tools/shell</module>
         <module>modules/tools/backup</module>
         <module>modules/tools/gateway</module>
-        <module>modules/tools/takeover</module>
         <module>modules/tools/launchers</module>
         <module>plugins</module>
         <module>assembly</module>

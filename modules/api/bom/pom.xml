@@ -204,11 +204,6 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-takeover</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
                 <artifactId>zookit-tck</artifactId>
                 <version>${project.version}</version>
             </dependency>

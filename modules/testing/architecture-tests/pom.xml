@@ -342,13 +342,6 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-takeover</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
             <artifactId>zookit-launchers</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

@@ -234,7 +234,7 @@ find_jars() {
   [ -z "$foreign_path" ] || logging_path="${logging_path:+$logging_path:}$foreign_path"
   for jar in "${own_jars[@]}"; do
     case "${jar##*/}" in
-      jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-export-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
+      jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-export-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-tls-*) ;;
       *) server_path="${server_path:+$server_path:}$jar" ;;
     esac
   done

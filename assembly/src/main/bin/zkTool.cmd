@@ -2,6 +2,8 @@
 rem Tools for stored data and configurations: zkTool.cmd help
 setlocal
 call "%~dp0zkEnv.cmd"
+if "%~1"=="roll" echo roll runs its commands with sh and is not available on Windows. Run zkTool.sh on another system. 1>&2
+if "%~1"=="roll" exit /b 2
 if "%~1"=="takeover" echo takeover runs its commands with sh and is not available on Windows. Run zkTool.sh on another system. 1>&2
 if "%~1"=="takeover" exit /b 2
 rem Java prints its warnings on standard output, which may carry a backup.

@@ -20,8 +20,6 @@ use_utf8
 
 if [ $# -eq 0 ]; then
   set -- --help
-elif [ "$*" = "help takeover" ]; then
-  set -- takeover --help
 fi
 configurations=()
 for argument; do
@@ -168,7 +166,7 @@ use_class_path() {
   first_jars="" zookit_jars="" other_jars=""
   for jar in "${own_jars[@]}"; do
     case "${jar##*/}" in
-      jline-* | zookit-export-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
+      jline-* | zookit-export-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-*) ;;
       zookit-cli-* | jackson-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
       zookit-*) zookit_jars+=":$jar" ;;
       *) other_jars+=":$jar" ;;
@@ -180,18 +178,14 @@ use_class_path() {
 case "$1" in
   # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
   # so they can run from the class path, which spares Java the resolution of modules. This affects only their speed.
-  status | session | owner | top | slow | move-leader | drain | member | reload | help | -h | --help)
+  status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | help | -h | --help)
     default_tool_flags
     user_sets_paths || use_class_path
     ;;
   keys | plugin | resync) default_tool_flags ;;
-  takeover)
-    # Its commands must not inherit the heap and the options of this tool's configuration.
-    SERVER_JVMFLAGS="$inherited_server_flags"
-    main=("${modules[@]}" -m io.zookit.takeover/io.zookit.takeover.Main)
-    shift
-    ;;
 esac
+# The operator's commands must not inherit the heap and the options of this tool's configuration.
+case "$1" in roll | takeover) SERVER_JVMFLAGS="$inherited_server_flags" ;; esac
 # What a tool has to say it prints; the log of the parts it uses would only repeat it.
 exec "${java_command[@]}" \
   "${tool_flags[@]}" \

@@ -40,4 +40,6 @@ module io.zookit.cli {
             info.picocli;
     opens io.zookit.cli.monitor to
             info.picocli;
+    opens io.zookit.cli.rollout to
+            info.picocli;
 }

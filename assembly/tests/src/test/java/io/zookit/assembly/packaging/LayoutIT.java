@@ -92,7 +92,6 @@ class LayoutIT {
                         "io.zookit.health",
                         "io.zookit.storagehost",
                         "io.zookit.subtree",
-                        "io.zookit.takeover",
                         "io.zookit.tls",
                         "io.zookit.tree",
                         "io.zookit.watch",

@@ -92,7 +92,7 @@ class HeapSizeIT {
     }
 
     @Test
-    void takeoverDoesNotExportItsHeap() throws Exception {
+    void aRolloutDoesNotExportItsHeap() throws Exception {
         Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\necho \"$SERVER_JVMFLAGS\"\n");
         assertTrue(java.toFile().setExecutable(true));
@@ -101,6 +101,7 @@ class HeapSizeIT {
                 Map.of("JAVA_HOME", directory.toString(), "ZK_SERVER_HEAP", "256", "SERVER_JVMFLAGS", "-Da=b");
 
         assertEquals("-Da=b", run(environment, "zkTool.sh", "takeover").strip());
+        assertEquals("-Da=b", run(environment, "zkTool.sh", "roll").strip());
     }
 
     private String run(Map<String, String> environment, String... command) throws InterruptedException {

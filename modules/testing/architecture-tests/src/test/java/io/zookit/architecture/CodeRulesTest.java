@@ -46,7 +46,6 @@ class CodeRulesTest {
             "io.zookit.cli.Main",
             "io.zookit.cli.assembly.Main",
             "io.zookit.gateway.Main",
-            "io.zookit.takeover.Main",
             "io.zookit.shell.Main",
             "io.zookit.launchers.Tools",
             "io.zookit.launchers.PodMain",

@@ -187,14 +187,6 @@ class LayoutRulesTest {
                             "info.picocli",
                             "org.slf4j")),
             Map.entry(
-                    "takeover",
-                    Set.of(
-                            "io.zookit.backup",
-                            "io.zookit.client",
-                            "io.zookit.config",
-                            "io.zookit.health",
-                            "info.picocli")),
-            Map.entry(
                     "client",
                     Set.of("io.zookit.relay", "io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),
             Map.entry(

@@ -30,7 +30,7 @@ class MessageRulesTest {
             "health.JoinFailure",
             "health.QueryException",
             "health.SrvrResponse",
-            "takeover.CheckResult",
+            "cli.rollout.CheckResult",
             // The text is the content of a stored file, and so part of a released format.
             "storagehost.RollbackMarker",
             // The released types Problem, Setting and SettingException have no component for the value.

@@ -18,7 +18,7 @@ final class CommandGroups implements IHelpSectionRenderer {
               top           Show what causes the most load
               slow          Show slow requests and slow disks
               drain         Move clients and leadership off a member
-              move-leader   Make another voter the leader
+              roll          Restart the members one at a time
               member        Add, remove or promote a member
               reload        Apply changes of zoo.cfg without a restart
               history       Show the changes of a subtree
@@ -38,7 +38,9 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     static final List<Group> GROUPS = List.of(
             new Group("Monitor a running ensemble", List.of("status", "session", "owner", "top", "slow")),
-            new Group("Change a running ensemble", List.of("move-leader", "drain", "member", "reload")),
+            new Group(
+                    "Change a running ensemble",
+                    List.of("move-leader", "drain", "roll", "member", "reload", "takeover")),
             new Group("Undo a mistake", List.of("history", "read", "export", "recover", "undelete")),
             new Group("Back up, restore and free disk space", List.of("backup", "restore", "purge")),
             new Group("Configure a server", List.of("check-config", "shadow", "keys", "plugin")),

@@ -43,6 +43,8 @@ import io.zookit.cli.monitor.SessionCommand;
 import io.zookit.cli.monitor.SlowCommand;
 import io.zookit.cli.monitor.StatusCommand;
 import io.zookit.cli.monitor.TopCommand;
+import io.zookit.cli.rollout.RollCommand;
+import io.zookit.cli.rollout.TakeoverCommand;
 import io.zookit.client.TlsOption;
 import io.zookit.client.TokenFile;
 import io.zookit.config.Config;
@@ -78,16 +80,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         // Searching for them would parse the annotations of all inherited methods.
         addMethodSubcommands = false,
-        mixinStandardHelpOptions = true,
-        footer = {
-            "",
-            "To replace the members of a running Apache ZooKeeper ensemble one by one, see zkTool.sh takeover --help."
-        })
+        mixinStandardHelpOptions = true)
 public final class Main implements ToolContext {
     private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             MoveLeaderCommand.class,
             DrainCommand.class,
+            RollCommand.class,
+            TakeoverCommand.class,
             MemberCommand.class,
             ReloadCommand.class,
             ConvertCommand.class,

@@ -6,14 +6,10 @@ import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -59,37 +55,17 @@ public final class DrainCommand extends EnsembleCommand {
         }
         // Refuse before the leadership is moved.
         MemberSession.controlAddress(member);
-        if (!undo) {
-            checkQuorum(status, id);
-            Optional<Long> successor = member.leads() && !status.electionLosesMember()
-                    ? LeaderTransfer.successor(status)
-                    : Optional.empty();
-            if (successor.isPresent()) {
-                new LeaderTransfer(ensemble, timeout).moveTo(successor.get(), status);
-                out().println("Moved the leadership to server " + successor.get() + ".");
-            } else if (member.leads() && !force && LeaderTransfer.electionIsRisky(status)) {
-                throw refusal("Refusing to drain server " + id + ": the leadership cannot move safely. "
-                        + describe(status) + " Use --force to drain it without moving the leadership.");
-            }
-        }
-        try (MemberSession session = MemberSession.open(ensemble, member)) {
-            if (!EnsembleAccess.confirmed(session.drain(!undo))) {
-                throw refusal("The connection to server " + id + " was lost. Check the status and retry.");
-            }
-        }
-        out().println("Server " + id + (undo ? " accepts clients again." : " is drained and accepts no clients."));
-        return ExitCodes.NORMAL;
-    }
-
-    /** Throws if the ensemble could not continue once the member is stopped, unless {@code --force} is given. */
-    private void checkQuorum(EnsembleStatus status, long id) {
-        EnsembleConfig config = status.config();
-        Set<Long> remaining = new HashSet<>(status.dependable());
-        remaining.remove(id);
-        if (!force && (config == null || config.faultTolerance(remaining).isEmpty())) {
+        MemberDrain drain = new MemberDrain(ensemble, timeout, out()::println);
+        if (undo) {
+            drain.undo(member);
+        } else if (force || MemberDrain.leavesQuorum(status, status.dependable(), id)) {
+            drain.drain(member, status, force);
+        } else {
             throw refusal("Refusing to drain server " + id
                     + ": the members that are healthy and not drained would not form a quorum. " + describe(status)
                     + " Use --force to drain it anyway.");
         }
+        out().println("Server " + id + (undo ? " accepts clients again." : " is drained and accepts no clients."));
+        return ExitCodes.NORMAL;
     }
 }

@@ -1,4 +1,4 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 import io.zookit.health.EnsembleConfig;
 import io.zookit.wire.Endpoint;

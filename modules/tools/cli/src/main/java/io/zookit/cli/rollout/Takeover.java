@@ -1,15 +1,15 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
+import io.zookit.cli.rollout.Environment.Action;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.SrvrResponse;
-import io.zookit.takeover.Environment.Action;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rolling migration from Apache ZooKeeper to Zookit, or back, that replaces one ensemble member at a time. A member
@@ -33,14 +33,14 @@ final class Takeover {
 
     private final List<Endpoint> addresses;
     private final Environment environment;
-    private final long timeoutMillis;
+    private final Rollout<Ensemble> rollout;
 
-    /** A step has failed; the message gives the reason. */
-    private static final class StepException extends Exception {
+    /** A member was replaced, but its clients have not returned. */
+    private static final class MissingClientsException extends StepException {
         private static final long serialVersionUID = 1;
 
-        StepException(String reason) {
-            super(reason);
+        MissingClientsException(StepException timeout) {
+            super(String.valueOf(timeout.getMessage()));
         }
     }
 
@@ -51,7 +51,7 @@ final class Takeover {
     Takeover(List<Endpoint> addresses, Environment environment, long timeoutMillis) {
         this.addresses = addresses;
         this.environment = environment;
-        this.timeoutMillis = timeoutMillis;
+        this.rollout = new Rollout<>(this::queryEnsemble, Ensemble::table, environment, timeoutMillis);
     }
 
     private Ensemble queryEnsemble() {
@@ -245,32 +245,22 @@ final class Takeover {
      */
     boolean run(ServerKind target) {
         while (true) {
-            Endpoint next = null;
-            boolean maySwitchPasswords = false;
+            Migration migration = new Migration(target);
             try {
-                Ensemble state = awaitAll();
-                List<Endpoint> remaining = state.toBecome(target);
-                if (remaining.isEmpty()) {
-                    environment.print("All members run " + target + ".");
-                    return true;
-                }
-                if (target == ServerKind.APACHE && remaining.size() == addresses.size()) {
-                    await("all clients have public session passwords", each -> !anyHas(PasswordStatus.REVERTING));
-                }
-                next = remaining.get(0);
-                maySwitchPasswords =
-                        target == ServerKind.ZOOKIT && remaining.size() == 1 && !anyHas(PasswordStatus.SECRET);
-                replaceMember(next, target, state);
-                if (!awaitClients(state.connections())) {
-                    String answer = environment.choose(
-                            "end: exit; on: continue; " + backPrompt(target), List.of(EXIT, CONTINUE, BACK));
-                    if (!answer.equals(CONTINUE)) {
-                        return answer.equals(BACK) && rollBack(target);
-                    }
+                rollout.run(migration);
+                environment.print("All members run " + target + ".");
+                return true;
+            } catch (MissingClientsException timeout) {
+                environment.print("Check your clients: " + timeout.getMessage() + ".");
+                String answer = environment.choose(
+                        "end: exit; on: continue; " + backPrompt(target), List.of(EXIT, CONTINUE, BACK));
+                if (!answer.equals(CONTINUE)) {
+                    return answer.equals(BACK) && rollBack(target);
                 }
             } catch (StepException failure) {
+                Endpoint next = migration.current;
                 environment.print("Failed: " + failure.getMessage() + ".");
-                if (maySwitchPasswords && anyHas(PasswordStatus.SECRET)) {
+                if (migration.maySwitchPasswords && anyHas(PasswordStatus.SECRET)) {
                     environment.print(
                             next + " is not rolled back: it has served for so long that the ensemble has switched"
                                     + " to secret session passwords. " + PasswordStatus.ROLLBACK_STEP);
@@ -312,36 +302,101 @@ final class Takeover {
         return "back: migrate all members to " + target.other() + " again";
     }
 
-    private void replaceMember(Endpoint address, ServerKind target, Ensemble before) throws StepException {
-        Optional<MemberIdentity> membership = environment.members(address);
-        Optional<String> reason =
-                reasonNotToStop(address, membership).or(() -> reasonToConvert(List.of(address), target));
-        if (reason.isPresent()) {
-            throw new StepException(reason.get());
+    /** The steps of a migration in one direction. */
+    private final class Migration implements Rollout.Procedure<Ensemble, Endpoint> {
+        private final ServerKind target;
+
+        /** The member whose server is being replaced. */
+        private @Nullable Endpoint current;
+
+        /** Whether that member is the last one, after which the ensemble switches to secret session passwords. */
+        private boolean maySwitchPasswords;
+
+        Migration(ServerKind target) {
+            this.target = target;
         }
-        boolean votes = before.report(address).filter(SrvrResponse::votes).isPresent();
-        environment.print("Stopping %s. %d of %d voters keep serving, and %s."
-                .formatted(
-                        address,
-                        before.voters() - (votes ? 1 : 0),
-                        before.voters(),
-                        hasGroups(membership) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
-        stop(address, target.other());
-        runCommand(Action.START, target, address);
-        if (startsStandalone(address, target)) {
-            throw new StepException(address + STANDALONE);
+
+        @Override
+        public Ensemble awaitReady() throws StepException {
+            current = null;
+            maySwitchPasswords = false;
+            long newest = rollout.await("all members are serving", each -> each.reasonToWait()
+                            .isEmpty())
+                    .newestZxid();
+            Ensemble state = rollout.await(
+                    "all members have the same data",
+                    each -> each.reasonToWait().isEmpty()
+                            && addresses.stream().allMatch(address -> Rollout.hasReached(each.zxid(address), newest)));
+            if (target == ServerKind.APACHE && pending(state).size() == addresses.size()) {
+                rollout.await("all clients have public session passwords", each -> !anyHas(PasswordStatus.REVERTING));
+            }
+            return state;
         }
-        if (target == ServerKind.APACHE) {
-            requireSameVoters(address, membership);
+
+        @Override
+        public List<Endpoint> pending(Ensemble state) {
+            return state.toBecome(target);
         }
-        long newest = queryEnsemble().newestZxid();
-        await(address + " has synchronized", state -> state.has(address, newest));
-        environment.print(address + " now runs " + target + ".");
+
+        @Override
+        public long replace(Endpoint address, Ensemble before) throws StepException {
+            current = address;
+            maySwitchPasswords =
+                    target == ServerKind.ZOOKIT && pending(before).size() == 1 && !anyHas(PasswordStatus.SECRET);
+            Optional<MemberIdentity> membership = environment.members(address);
+            Optional<String> reason =
+                    reasonNotToStop(address, membership).or(() -> reasonToConvert(List.of(address), target));
+            if (reason.isPresent()) {
+                throw new StepException(reason.get());
+            }
+            boolean votes = before.report(address).filter(SrvrResponse::votes).isPresent();
+            environment.print("Stopping %s. %d of %d voters keep serving, and %s."
+                    .formatted(
+                            address,
+                            before.voters() - (votes ? 1 : 0),
+                            before.voters(),
+                            hasGroups(membership) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
+            stop(address, target.other());
+            runCommand(Action.START, target, address);
+            if (startsStandalone(address, target)) {
+                throw new StepException(address + STANDALONE);
+            }
+            if (target == ServerKind.APACHE) {
+                requireSameVoters(address, membership);
+            }
+            return queryEnsemble().newestZxid();
+        }
+
+        @Override
+        public @Nullable Long zxid(Endpoint address, Ensemble state) {
+            return state.zxid(address);
+        }
+
+        /** Waits for 90% of the earlier number of client connections, because some clients may have exited. */
+        @Override
+        public void finish(Endpoint address, Ensemble before) throws StepException {
+            environment.print(address + " now runs " + target + ".");
+            int earlier = before.connections();
+            try {
+                Ensemble state = rollout.await(
+                        "the clients have reconnected (" + earlier + " connections before)",
+                        each -> each.connections() * 10L >= earlier * 9L);
+                environment.print("The ensemble has " + state.connections() + " client connections (" + earlier
+                        + " before this step).");
+            } catch (StepException timeout) {
+                throw new MissingClientsException(timeout);
+            }
+        }
+
+        @Override
+        public String name(Endpoint address) {
+            return address.toString();
+        }
     }
 
     /** Waits until a started server is serving, and returns whether it is standalone. */
     private boolean startsStandalone(Endpoint address, ServerKind kind) throws StepException {
-        Ensemble started = await(address + " serves as " + kind, state -> state.report(address)
+        Ensemble started = rollout.await(address + " serves as " + kind, state -> state.report(address)
                 .filter(report -> ServerKind.of(report) == kind && (report.isMember() || report.isStandalone()))
                 .isPresent());
         return started.report(address).filter(SrvrResponse::isStandalone).isPresent();
@@ -350,7 +405,7 @@ final class Takeover {
     private void stop(Endpoint address, ServerKind kind) throws StepException {
         runCommand(Action.STOP, kind, address);
         // Do not wait for a leader: if another member has failed, the quorum needs this one.
-        await(address + " has stopped", state -> state.report(address).isEmpty());
+        rollout.await(address + " has stopped", state -> state.report(address).isEmpty());
     }
 
     /**
@@ -368,53 +423,11 @@ final class Takeover {
         }
     }
 
-    /**
-     * Waits until 90% of the earlier number of client connections is reached again. Clients reconnect to other members,
-     * but some clients may have exited.
-     */
-    private boolean awaitClients(int before) {
-        try {
-            Ensemble state = await(
-                    "the clients have reconnected (" + before + " connections before)",
-                    each -> each.connections() * 10L >= before * 9L);
-            environment.print("The ensemble has " + state.connections() + " client connections (" + before
-                    + " before this step).");
-            return true;
-        } catch (StepException timeout) {
-            environment.print("Check your clients: " + timeout.getMessage() + ".");
-            return false;
-        }
-    }
-
     private void runCommand(Action action, ServerKind kind, Endpoint address) throws StepException {
         int code = environment.run(action, kind, address);
         if (code != 0) {
             throw new StepException("the command to " + (action == Action.STOP ? "stop" : "start") + " " + kind + " at "
                     + address + " ended with exit code " + code);
-        }
-    }
-
-    private Ensemble awaitAll() throws StepException {
-        Ensemble state =
-                await("all members are serving", each -> each.reasonToWait().isEmpty());
-        long newest = state.newestZxid();
-        return await(
-                "all members have the same data",
-                each -> each.reasonToWait().isEmpty()
-                        && addresses.stream().allMatch(address -> each.has(address, newest)));
-    }
-
-    private Ensemble await(String goal, Predicate<Ensemble> condition) throws StepException {
-        long end = environment.nowMillis() + timeoutMillis;
-        while (true) {
-            Ensemble state = queryEnsemble();
-            if (condition.test(state)) {
-                return state;
-            }
-            if (environment.nowMillis() >= end) {
-                throw new StepException("timed out waiting until " + goal + "; current status:\n" + state.table());
-            }
-            environment.pause();
         }
     }
 
@@ -432,7 +445,7 @@ final class Takeover {
                         + " failed. Check that it is not running there, also on another port.");
             }
             // Wait for the stop, because two servers running on the same data would corrupt it.
-            await(address + " has stopped", each -> each.report(address).isEmpty());
+            rollout.await(address + " has stopped", each -> each.report(address).isEmpty());
             runCommand(Action.START, kind, address);
             if (startsStandalone(address, kind)) {
                 environment.print(address + STANDALONE + ".");

@@ -1,4 +1,4 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.SrvrResponse;
@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The external dependencies of a rolling migration: the servers, the operator's commands, the terminal and the clock.
  */
-interface Environment {
+interface Environment extends Terminal {
     /** Queries a member's status. Returns empty if it is not serving. */
     Optional<SrvrResponse> status(Endpoint address);
 
@@ -31,17 +31,8 @@ interface Environment {
     /** Runs the operator's command that stops or starts a server at an address, and returns its exit code. */
     int run(Action action, ServerKind kind, Endpoint address);
 
-    /** Prints a message for the operator. */
-    void print(String text);
-
     /** Prompts the operator to choose one of the words. Without input, returns the first. */
     String choose(String question, List<String> words);
-
-    /** Returns the time of a monotonic clock. */
-    long nowMillis();
-
-    /** Waits before the members are polled again. */
-    void pause();
 
     /** An operation on a server. */
     enum Action {

@@ -1,39 +1,47 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
+import io.zookit.cli.TestTools;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.StringReader;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class MainTest {
-    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+class TakeoverCommandTest {
+    private final StringWriter printed = new StringWriter();
 
     private int execute(String... words) {
-        return execute("", words);
+        PrintWriter writer = new PrintWriter(printed);
+        return TestTools.commandLine(Map.of())
+                .setOut(writer)
+                .setErr(writer)
+                .execute(Stream.concat(Stream.of("takeover"), Stream.of(words)).toArray(String[]::new));
     }
 
-    private int execute(String answers, String[] words) {
-        return Main.execute(
-                words,
-                Map.of(),
-                new PrintStream(printed, true, StandardCharsets.UTF_8),
-                new BufferedReader(new StringReader(answers)));
+    private int answering(String answers, String... words) {
+        InputStream original = System.in;
+        System.setIn(new ByteArrayInputStream(answers.getBytes(StandardCharsets.US_ASCII)));
+        try {
+            return execute(words);
+        } finally {
+            System.setIn(original);
+        }
     }
 
     private String text() {
-        return printed.toString(StandardCharsets.UTF_8);
+        return printed.toString();
     }
 
     @Test
@@ -59,7 +67,7 @@ class MainTest {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             member = "127.0.0.1:" + port.getLocalPort();
         }
-        assertEquals(1, execute("end\n", new String[] {member}));
+        assertEquals(1, answering("end\n", member));
         assertFalse(text().contains("start Zookit on that member"), this::text);
         String[] words = {
             member,
@@ -72,7 +80,7 @@ class MainTest {
             "--start-zookit",
             "false"
         };
-        assertEquals(1, execute("end\n", words));
+        assertEquals(1, answering("end\n", words));
         assertTrue(text().contains("zookit: start Zookit on that member"), this::text);
     }
 

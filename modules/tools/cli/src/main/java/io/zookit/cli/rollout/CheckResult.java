@@ -1,4 +1,4 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 /**
  * The result of a command that runs {@code check-config} on a member. That command usually passes through ssh and sudo,

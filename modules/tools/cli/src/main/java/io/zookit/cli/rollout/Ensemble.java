@@ -1,9 +1,8 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 import static java.util.Objects.requireNonNull;
 
 import io.zookit.health.SrvrResponse;
-import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Quorum;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status of all members at one point in time. A member that did not report its status is treated as not serving.
@@ -52,15 +52,10 @@ final class Ensemble {
                 .orElse(0L);
     }
 
-    /**
-     * Returns whether a member has reached a zxid. Until the first write of an epoch, the leader reports the counter 0,
-     * while a synchronized follower may report the last zxid of the previous epoch.
-     */
-    boolean has(Endpoint address, long zxid) {
-        return report(address)
-                .filter(report ->
-                        Zxid.counter(zxid) == 0 || Long.compareUnsigned(requireNonNull(report.zxid()), zxid) >= 0)
-                .isPresent();
+    /** Returns the last zxid of a member, or {@code null} if it is not serving. */
+    @Nullable
+    Long zxid(Endpoint address) {
+        return report(address).map(SrvrResponse::zxid).orElse(null);
     }
 
     /** Returns why no member may be stopped now, or empty if one may. */
@@ -91,20 +86,14 @@ final class Ensemble {
         return Quorum.Majority.size(voters());
     }
 
-    /**
-     * Returns the members that are not of the given kind: observers, then followers, then the leader, so that the
-     * leader changes only once.
-     */
+    /** Returns the members that are not of the given kind, by {@link Rollout.Rank}. */
     List<Endpoint> toBecome(ServerKind kind) {
         return reports.entrySet().stream()
                 .filter(entry -> ServerKind.of(entry.getValue()) != kind)
-                .sorted(Comparator.comparingInt(entry -> rank(entry.getValue())))
+                .sorted(Comparator.comparing(entry -> Rollout.Rank.of(
+                        entry.getValue().votes(), entry.getValue().leads())))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    private static int rank(SrvrResponse report) {
-        return report.leads() ? 2 : report.votes() ? 1 : 0;
     }
 
     /** Returns a human-readable table with one line per member. */

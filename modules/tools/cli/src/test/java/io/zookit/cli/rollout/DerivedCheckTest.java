@@ -1,4 +1,4 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

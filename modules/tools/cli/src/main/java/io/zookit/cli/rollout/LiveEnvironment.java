@@ -1,4 +1,4 @@
-package io.zookit.takeover;
+package io.zookit.cli.rollout;
 
 import io.zookit.backup.ConnectionSettings;
 import io.zookit.client.Client;
@@ -13,7 +13,7 @@ import io.zookit.health.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +32,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * The real environment: queries servers over the network, runs commands with {@code sh}, and prompts on the terminal.
  */
-final class LiveEnvironment implements Environment {
+final class LiveEnvironment extends LiveTerminal implements Environment {
     private static final int RESPONSE_TIMEOUT_MILLIS = 5_000;
-    private static final long PAUSE_MILLIS = 250;
-
-    /** The exit code of {@code timeout(1)}. */
-    private static final int EXIT_TIMED_OUT = 124;
     /** The znode that holds the membership since ZooKeeper 3.5. */
     private static final String CONFIGURATION = "/zookeeper/config";
 
@@ -47,8 +43,6 @@ final class LiveEnvironment implements Environment {
     private final ConnectionSettings connection;
     private final SocketNetwork network;
     private final Map<Purpose, String> commands;
-    private final long timeoutMillis;
-    private final PrintStream output;
     private final Optional<BufferedReader> operatorInput;
     /** The members that have rejected {@code srvr}. Each is reported once. */
     private final Set<Endpoint> srvrRefused = new HashSet<>();
@@ -68,13 +62,12 @@ final class LiveEnvironment implements Environment {
             ConnectionSettings connection,
             Map<Purpose, String> commands,
             long timeoutMillis,
-            PrintStream output,
+            PrintWriter output,
             Optional<BufferedReader> operatorInput) {
+        super(output, timeoutMillis);
         this.connection = connection;
         this.network = new SocketNetwork(connection.secureSockets(), RESPONSE_TIMEOUT_MILLIS);
         this.commands = Map.copyOf(commands);
-        this.timeoutMillis = timeoutMillis;
-        this.output = output;
         this.operatorInput = operatorInput;
     }
 
@@ -136,8 +129,7 @@ final class LiveEnvironment implements Environment {
             }
             return Optional.empty();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while querying " + address + " for its status", e);
+            throw interrupted(e);
         }
     }
 
@@ -173,37 +165,10 @@ final class LiveEnvironment implements Environment {
     }
 
     private int run(String command, Endpoint address, Redirect standardOutput) {
-        // Do not pass the terminal's input to the command, because ssh would consume the operator's responses.
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
-                .redirectInput(Redirect.from(new java.io.File("/dev/null")))
-                .redirectOutput(standardOutput)
-                .redirectError(Redirect.INHERIT)
-                .redirectErrorStream(!standardOutput.equals(Redirect.INHERIT));
-        builder.environment().put("ZK_HOST", address.host());
-        builder.environment().put("ZK_PORT", Integer.toString(address.port()));
-        output.flush();
-        try {
-            Process process = builder.start();
-            if (!process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
-                // Also stop the shell's children. They could otherwise start a server next to the restored one.
-                process.descendants().forEach(ProcessHandle::destroy);
-                process.destroy();
-                print("The command timed out: " + command);
-                return EXIT_TIMED_OUT;
-            }
-            return process.exitValue();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot run sh", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted during: " + command, e);
-        }
-    }
-
-    @Override
-    public void print(String text) {
-        output.println(text);
-        output.flush();
+        return runShell(
+                command,
+                Map.of("ZK_HOST", address.host(), "ZK_PORT", Integer.toString(address.port())),
+                standardOutput);
     }
 
     @Override
@@ -226,21 +191,6 @@ final class LiveEnvironment implements Environment {
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot read from standard input", e);
             }
-        }
-    }
-
-    @Override
-    public long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    }
-
-    @Override
-    public void pause() {
-        try {
-            Thread.sleep(PAUSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for members", e);
         }
     }
 }

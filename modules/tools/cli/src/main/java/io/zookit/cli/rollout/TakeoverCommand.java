@@ -1,0 +1,174 @@
+package io.zookit.cli.rollout;
+
+import io.zookit.backup.ConnectionSettings;
+import io.zookit.cli.common.Converters;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.rollout.Environment.Action;
+import io.zookit.cli.rollout.LiveEnvironment.Purpose;
+import io.zookit.config.ToolTarget;
+import io.zookit.wire.Endpoint;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Migrates a running ensemble from Apache ZooKeeper to Zookit, or back. */
+@Command(
+        name = "takeover",
+        description = {
+            "Migrate a running Apache ZooKeeper ensemble to Zookit, one member at a time.",
+            "Needs the client address of every member. Each COMMAND runs locally in sh, with the member's address in"
+                    + " ZK_HOST and ZK_PORT. Without the stop and start commands, only prints the plan.",
+            "First runs check-config on each member, with a command that is derived from zkServer.sh start or systemctl start"
+                    + " zookit, also behind ssh, sudo or env. For any other start command, it warns and continues, so pass"
+                    + " --check-zookit COMMAND. A derived check does not compare the data with the heap."
+        },
+        footer = {
+            "A member is stopped only while all members serve, and keeps its data in place. --back therefore"
+                    + " refuses while a member has another storage engine than files.",
+            "A step fails only after --patience, even if the new servers cannot elect a leader. The tool then"
+                    + " restarts the previous server, and prompts you to exit, retry or roll back. If a member"
+                    + " has started as a standalone server, the tool returns it to its previous server, and"
+                    + " prompts if it cannot identify the member.",
+            "A check that is derived from systemctl covers the unit's configuration but not its data, and"
+                    + " refuses a unit that would start a standalone server. It only warns if ZOOCFG or an"
+                    + " EnvironmentFile may select the configuration.",
+            "Exit codes: 0 all members migrated, 1 migration incomplete, 2 invalid arguments."
+        },
+        mixinStandardHelpOptions = true)
+public final class TakeoverCommand extends EnsembleCommand {
+    private static final int MIGRATION_COMMANDS = 4;
+
+    @Parameters(arity = "0..1", hidden = true)
+    private @Nullable String servers;
+
+    @Option(
+            names = "--check-zookit",
+            paramLabel = "COMMAND",
+            description =
+                    "Runs zkTool.sh check-config on a member. It must succeed for all members before the first one is"
+                            + " stopped. The command true skips the check.")
+    private @Nullable String checkZookit;
+
+    @Option(names = "--stop-apache", paramLabel = "COMMAND", description = "Stops Apache ZooKeeper on a member.")
+    private @Nullable String stopApache;
+
+    @Option(
+            names = "--start-zookit",
+            paramLabel = "COMMAND",
+            description = "Starts Zookit on a member, with the existing data.")
+    private @Nullable String startZookit;
+
+    @Option(names = "--stop-zookit", paramLabel = "COMMAND", description = "Stops Zookit on a member, for a rollback.")
+    private @Nullable String stopZookit;
+
+    @Option(
+            names = "--start-apache",
+            paramLabel = "COMMAND",
+            description = "Starts Apache ZooKeeper on a member, for a rollback.")
+    private @Nullable String startApache;
+
+    @Option(names = "--back", description = "Migrate from Zookit back to Apache ZooKeeper.")
+    private boolean back;
+
+    @Option(
+            names = "--yes",
+            description = "Do not prompt. If a step fails, restart the member's previous server and exit.")
+    private boolean yes;
+
+    @Option(
+            names = "--patience",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "The timeout for a member to stop, start or synchronize. Default: 5m.")
+    private int patienceSeconds = 300;
+
+    @Override
+    public Integer call() {
+        Map<Purpose, String> commands = migrationCommands();
+        int migrationCommandCount = commands.size();
+        Action check = checkZookit != null ? Action.CHECK : Action.DERIVED_CHECK;
+        Optional<String> checkCommand =
+                Optional.ofNullable(checkZookit).or(() -> DerivedCheck.of(Objects.requireNonNullElse(startZookit, "")));
+        checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
+        long timeoutMillis = TimeUnit.SECONDS.toMillis(patienceSeconds);
+        Environment environment;
+        Takeover takeover;
+        try {
+            ConnectionSettings connection = connection();
+            environment = new LiveEnvironment(
+                    connection,
+                    commands,
+                    timeoutMillis,
+                    out(),
+                    yes ? Optional.empty() : Optional.of(context().inputReader()));
+            takeover = new Takeover(Endpoint.parseAll(connection.servers()), environment, timeoutMillis);
+        } catch (IllegalArgumentException wrong) {
+            throw invalid(String.valueOf(wrong.getMessage()));
+        }
+        ServerKind target = back ? ServerKind.APACHE : ServerKind.ZOOKIT;
+        boolean hasAllCommands = migrationCommandCount == MIGRATION_COMMANDS;
+        boolean canStart =
+                takeover.plan(target) || (hasAllCommands && takeover.startMissing() && takeover.plan(target));
+        if (!canStart || (!back && !checkMembers(takeover, environment, check, checkCommand))) {
+            return ExitCodes.FINDINGS;
+        }
+        if (migrationCommandCount == 0) {
+            environment.print(
+                    "Nothing was changed. To migrate, pass the commands that stop and start your servers; see --help.");
+            return ExitCodes.NORMAL;
+        }
+        if (!hasAllCommands) {
+            throw invalid(
+                    "a migration requires all of --start-apache, --start-zookit, --stop-apache, --stop-zookit, so that a"
+                            + " failed step can be rolled back");
+        }
+        boolean confirmed =
+                yes || environment.choose("Begin?", List.of("no", "yes")).equals("yes");
+        return confirmed && takeover.run(target) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+    }
+
+    private Map<Purpose, String> migrationCommands() {
+        Map<Purpose, String> commands = new HashMap<>();
+        commands.compute(new Purpose(Action.STOP, ServerKind.APACHE), (purpose, absent) -> stopApache);
+        commands.compute(new Purpose(Action.START, ServerKind.ZOOKIT), (purpose, absent) -> startZookit);
+        commands.compute(new Purpose(Action.STOP, ServerKind.ZOOKIT), (purpose, absent) -> stopZookit);
+        commands.compute(new Purpose(Action.START, ServerKind.APACHE), (purpose, absent) -> startApache);
+        return commands;
+    }
+
+    /** Returns the connection to the given members, or else to all members of the local configuration. */
+    private ConnectionSettings connection() {
+        Map<String, String> properties = new HashMap<>(context().properties());
+        if (servers != null) {
+            properties.put(ToolTarget.VARIABLE, servers);
+        }
+        if (serverOptions().named(properties).isPresent()) {
+            return serverOptions().connection(properties, commandLine());
+        }
+        ToolTarget local = ToolTarget.ofScripts(clientProperties(), err()::println);
+        return serverOptions().connect(local, commandLine()).withServers(local.allServers());
+    }
+
+    /** Checks the members' configurations, or warns if there is no command for that. Returns whether to continue. */
+    private static boolean checkMembers(
+            Takeover takeover, Environment environment, Action check, Optional<String> checkCommand) {
+        if (checkCommand.isEmpty()) {
+            environment.print("Warning: the members' configurations were not checked. Add --check-zookit"
+                    + " with a command that runs zkTool.sh check-config on each member.");
+            return true;
+        }
+        if (check == Action.DERIVED_CHECK) {
+            environment.print(
+                    "Check derived from --start-zookit (--check-zookit overrides it): " + checkCommand.orElseThrow());
+        }
+        return takeover.checkConfigurations(check);
+    }
+}

@@ -1,0 +1,211 @@
+package io.zookit.cli.rollout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.ToolException;
+import io.zookit.health.MemberState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+
+class RollingRestartTest {
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    private SimulatedMembers members = SimulatedMembers.voters(3);
+
+    private boolean roll(Long... ids) {
+        return new RollingRestart(members, TIMEOUT_MILLIS).run(List.of(ids));
+    }
+
+    private void command(LongConsumer effect) {
+        members.command = id -> {
+            effect.accept(id);
+            return 0;
+        };
+    }
+
+    private void assertActions(String expected) {
+        assertEquals(expected, String.join(", ", members.actions), members.printed::toString);
+        members.actions.clear();
+    }
+
+    private void assertPrinted(String text) {
+        assertTrue(String.join("\n", members.printed).contains(text), members.printed::toString);
+    }
+
+    private void assertRefused(String reason, Long... ids) {
+        String message = assertThrows(ToolException.class, () -> roll(ids)).getMessage();
+        assertTrue(message.contains(reason), message);
+        assertActions("");
+    }
+
+    @Test
+    void observersAreFirstAndTheLeaderIsLast() {
+        members = new SimulatedMembers("", "zk1:1:2", "zk2:1:2", "zk3:1:2", "zk4:1:2:observer");
+        assertTrue(roll());
+        assertActions("drain 4, restart zk4, drain 2, restart zk2, drain 3, restart zk3, drain 1, restart zk1");
+        assertPrinted("[2/4] Restarting server 2 on zk2.");
+        assertPrinted("Restarted 4 of 4 members.");
+    }
+
+    @Test
+    void aMemberThatBecomesTheLeaderIsLast() {
+        command(id -> {
+            members.start(id);
+            members.leader = id == 2 ? 3 : members.leader;
+        });
+        assertTrue(roll());
+        assertActions("drain 2, restart zk2, drain 1, restart zk1, drain 3, restart zk3");
+    }
+
+    @Test
+    void aCommandMayReturnBeforeTheMemberStopsEvenWithoutInstanceIds() {
+        members.reportsInstances = false;
+        List<Long> times = new ArrayList<>();
+        command(id -> {
+            times.add(members.nowMillis());
+            members.after(1_000, () -> members.server(id).state = MemberState.DOWN);
+            members.after(2_000, () -> members.start(id));
+        });
+        assertTrue(roll());
+        assertEquals(List.of(0L, 2_000L, 4_000L), times);
+    }
+
+    @Test
+    void theNextStepWaitsUntilTheMemberHasCaughtUp() {
+        command(id -> {
+            members.start(id);
+            members.server(id).zxid--;
+            members.after(id == 2 ? 1_000 : 2 * TIMEOUT_MILLIS, () -> members.server(id).zxid++);
+        });
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3");
+        assertPrinted("until server 3 has synchronized");
+    }
+
+    @Test
+    void aCommandThatRestartsNothingIsAFailure() {
+        members.reportsInstances = false;
+        command(id -> {});
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2, undo 2");
+        assertPrinted("Server 2 has not restarted");
+    }
+
+    @Test
+    void anUndoneDrainIsNoRestart() {
+        command(id -> members.server(id).draining = false);
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+    }
+
+    @Test
+    void aFailedCommandUndoesTheDrainAndNamesTheRemainingMembers() {
+        members.command = id -> {
+            if (id == 2) {
+                members.start(id);
+            }
+            return id == 2 ? 0 : 255;
+        };
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3, undo 3");
+        assertPrinted("exit code 255");
+        assertPrinted("with these ids: 1 3");
+
+        command(members::start);
+        assertTrue(roll(1L, 3L));
+        assertActions("drain 3, restart zk3, drain 1, restart zk1");
+    }
+
+    @Test
+    void anInterruptionUndoesTheDrain() {
+        command(id -> members.after(1_000, () -> {
+            throw EnsembleAccess.refusal("interrupted");
+        }));
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2, undo 2");
+    }
+
+    @Test
+    void theOperatorsOwnDrainIsKept() {
+        members.server(3).draining = true;
+        members.command = id -> 1;
+        assertFalse(roll());
+        assertActions("restart zk3");
+    }
+
+    @Test
+    void aSecondRunStopsNoOtherMemberUntilTheFailedOneServes() {
+        members = SimulatedMembers.voters(5);
+        command(id -> members.server(id).state = MemberState.DOWN);
+        assertFalse(roll(4L, 5L));
+        assertActions("drain 4, restart zk4");
+        assertFalse(roll());
+        assertActions("restart zk4");
+
+        command(members::start);
+        assertTrue(roll(1L, 2L), "five voters can spare one more");
+        assertActions("drain 2, restart zk2, drain 1, restart zk1");
+    }
+
+    @Test
+    void aStepThatWouldLoseTheQuorumIsRefused() {
+        members.server(3).state = MemberState.DOWN;
+        assertRefused("would not form a quorum", 1L, 2L);
+        members = SimulatedMembers.voters(2);
+        assertRefused("would not form a quorum");
+        members =
+                new SimulatedMembers("group.1=1:2:3\nweight.1=2\nweight.2=1\nweight.3=1\n", "a:1:2", "b:1:2", "c:1:2");
+        assertRefused("Cannot restart server 1");
+    }
+
+    @Test
+    void aFailureOfAnotherMemberStopsTheRollout() {
+        command(id -> {
+            members.start(id);
+            members.server(3).state = MemberState.UNREACHABLE;
+        });
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+        assertPrinted("the fault tolerance is back");
+    }
+
+    @Test
+    void aMemberWhoseRestartCannotBeVerifiedIsRefused() {
+        for (MemberState state : List.of(MemberState.STARTING, MemberState.UNREACHABLE, MemberState.UNKNOWN)) {
+            members.server(3).state = state;
+            assertRefused("specify the ids of the others");
+        }
+        assertRefused("Server 9 is not a member", 9L);
+        members.server(3).state = MemberState.LEADERLESS;
+        assertTrue(roll(3L));
+        assertActions("restart zk3");
+    }
+
+    @Test
+    void differingSettingsDoNotStopTheRolloutButANewProblemDoes() {
+        command(id -> {
+            members.start(id);
+            members.server(id).report = id == 3 ? "alarms=settings_differ,plugin_not_ready" : "alarms=settings_differ";
+        });
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3");
+        assertTrue(roll(3L, 1L), "a problem that preceded the restart is not its failure");
+    }
+
+    @Test
+    void aHostThatIsNoHostNameReachesNoCommand() {
+        for (String host : List.of("-oOption", "a$(b)", "a`b`", "a&b")) {
+            members = new SimulatedMembers("", "zk1:1:2", "zk2:1:2", host + ":1:2");
+            assertRefused("no valid host");
+        }
+        members = new SimulatedMembers("", "zk-1.example_a.org:1:2", "[::1]:1:2", "0.0.0.0:1:2");
+        assertTrue(roll());
+        assertActions("drain 2, restart ::1, drain 3, restart gateway, drain 1, restart zk-1.example_a.org");
+    }
+}
