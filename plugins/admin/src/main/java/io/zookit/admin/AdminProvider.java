@@ -6,6 +6,7 @@ import io.zookit.http.TlsSettings;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.management.ManagementPlugin;
 import io.zookit.spi.management.ManagementProvider;
 import java.util.List;
@@ -71,8 +72,8 @@ public final class AdminProvider implements ManagementProvider {
         PluginPort port = new PluginPort(place, encryption, TLS, context, LoggerFactory.getLogger(AdminServer.class));
         context.measure("insecure_admin_count", port::plainClients);
         AdminServer server = new AdminServer(port, commands(context), CrossSiteGuard.of(settings), path, remoteProbes);
-        context.measure(
-                encryption == Encryption.NONE ? "console_http_port" : "console_https_port", server::consolePort);
+        context.statusFact(() -> server.consoleAddress()
+                .map(bound -> new StatusFact.Console(bound.getPort(), encryption != Encryption.NONE)));
         return server;
     }
 

@@ -86,10 +86,9 @@ final class AdminServer implements ManagementPlugin {
         return remoteProbes || address == null || address.getAddress().isLoopbackAddress();
     }
 
-    /** Returns the port on which the console is being served, or NaN if there is none. */
-    double consolePort() {
-        InetSocketAddress address = port.address();
-        return hasConsole && address != null ? address.getPort() : Double.NaN;
+    /** Returns the address on which the console is being served, if any. */
+    Optional<InetSocketAddress> consoleAddress() {
+        return Optional.ofNullable(hasConsole ? port.address() : null);
     }
 
     /** Returns the bound address, or {@code null} if the port is not listening. */

@@ -12,7 +12,7 @@ import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Option;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,7 +175,11 @@ class DisasterPlansIT {
         Observation seen = deployment.observeUntil(Running.PATIENCE, deployment.started(), Observation::isFinal);
         List<Object> reasons = deployment.started().stream()
                 .<Object>map(id -> id + ": "
-                        + deployment.host(id).report(Field.WAIT_DIAGNOSIS).orElse("-"))
+                        + deployment
+                                .host(id)
+                                .report(MemberStatus::waiting)
+                                .map(MemberStatus.Waiting::diagnosis)
+                                .orElse("-"))
                 .toList();
         assertTrue(seen.healthy(), () -> "Not healthy " + moment + ": " + seen + "\n" + reasons);
         return seen;

@@ -7,7 +7,6 @@ import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Option;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.wire.WaitReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -127,14 +127,14 @@ final class Host {
     }
 
     /** Returns a field of a running Zookit member's status. */
-    <T> Optional<T> report(Field<T> field) {
+    <T> Optional<T> report(Function<MemberStatus, T> field) {
         return member.kind() == Member.Kind.OURS && member.lives()
-                ? MemberStatus.parse(member.word(MemberStatus.COMMAND)).map(status -> status.get(field))
+                ? MemberStatus.parse(member.word(MemberStatus.COMMAND)).map(field)
                 : Optional.empty();
     }
 
     Optional<WaitReason> waitReason() {
-        return report(Field.WAIT_REASON);
+        return report(MemberStatus::waitReason);
     }
 
     ToolRun runTool(String... arguments) throws Exception {

@@ -14,7 +14,6 @@ import static io.zookit.planner.RunningMembers.without;
 
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Integrity;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ record DataPlans(RunningMembers members) {
         List<Long> elsewhere = target == null ? List.of() : members.elsewhere(target, stopped);
         List<Long> joining = without(stopped, Plan.concat(removed, elsewhere));
         List<Long> agreeing = serving.stream()
-                .filter(id -> members.get(id).report().is(Field.DIGEST, Digest.OK))
+                .filter(id -> members.get(id).report().data().digest() == Digest.OK)
                 .toList();
         // Without matching digests, resync refuses, because nothing shows that the leader's copy is correct. It also
         // needs server lines.
@@ -141,10 +140,10 @@ record DataPlans(RunningMembers members) {
         // The highest zxid is the newest only if the others have no more in their logs.
         List<Long> unsure = unforked.stream()
                 .skip(1)
-                .filter(id ->
-                        !members.isDamaged(id) && !members.get(id).report().has(Field.LOGGED_ZXID))
+                .filter(id -> !members.isDamaged(id)
+                        && members.get(id).report().data().loggedZxid() == null)
                 .toList();
-        List<Long> corrupt = members.ids(server -> server.report().is(Field.INTEGRITY, Integrity.DAMAGED));
+        List<Long> corrupt = members.ids(server -> server.report().data().integrity() == Integrity.DAMAGED);
         List<Plan> plans = new ArrayList<>();
         for (long id : histories) {
             String summary =

@@ -27,11 +27,10 @@ import static io.zookit.wire.WaitReason.VOTERS_ABSTAIN;
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.JoinFailure;
 import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,7 +111,7 @@ public final class Planner {
     /** Returns the alternative plans for each independent problem, in the order in which they must be solved. */
     private List<List<Plan>> problems() {
         List<List<Plan>> problems = new ArrayList<>(List.of(duplicates()));
-        if (members.ids(server -> server.report().has(Field.WAIT_REASON)).isEmpty()
+        if (members.ids(server -> server.report().waiting() != null).isEmpty()
                 && members.standalone().isEmpty()) {
             status.members().stream().forEach(server -> problems.add(forShadow(server)));
             return problems;
@@ -215,7 +214,7 @@ public final class Planner {
     /** Selects the remedies that change only the shadow. Call only if no member waits. */
     private List<Plan> forShadow(Member server) {
         Long id = server.id();
-        WaitReason reason = server.report().get(Field.WAIT_REASON);
+        WaitReason reason = server.report().waitReason();
         if (id == null || reason == null) {
             return List.of();
         }
@@ -311,8 +310,9 @@ public final class Planner {
             return List.of();
         }
         // A member that withholds its lines may be connecting to a wrong address.
-        List<Long> blocked = members.ids(server -> server.report().is(Field.WAIT_CAUSE, JoinFailure.LEADER_UNREACHABLE)
-                && server.report().config().isPresent());
+        List<Long> blocked =
+                members.ids(server -> server.report().checks().waitCause() == JoinFailure.LEADER_UNREACHABLE
+                        && server.report().config().isPresent());
         List<Long> otherLines = members.ids(server -> ids.contains(server.id())
                 && (RunningMembers.isStandalone(server)
                         || server.report().hasOtherLinesThan(members.get(leader).report())));
@@ -381,7 +381,7 @@ public final class Planner {
 
     /** Omits the plans that give up writes if a member may have the newest ones. Apache ZooKeeper reports no zxid without a leader. */
     private List<Plan> omitPlansWithUnknownLoss(List<Plan> plans) {
-        List<Long> unknown = members.ids(server -> !server.report().has(Field.ZXID));
+        List<Long> unknown = members.ids(server -> server.report().data().zxid() == null);
         if (unknown.isEmpty() || plans.stream().allMatch(plan -> plan.kept().isEmpty())) {
             return plans;
         }
@@ -414,7 +414,7 @@ public final class Planner {
         if (!absent.isEmpty()
                 && status.members().stream()
                         .anyMatch(server -> RunningMembers.isStandalone(server)
-                                && !server.report().has(Field.FORMER_ID))) {
+                                && server.report().data().formerId() == null)) {
             return List.of(reconnectAll(reconnect, absent));
         }
         long notRunning = status.members().stream()

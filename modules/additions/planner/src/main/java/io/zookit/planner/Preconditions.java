@@ -1,6 +1,6 @@
 package io.zookit.planner;
 
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.Alarm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -18,7 +18,8 @@ final class Preconditions {
                         + members.get(id).address() + " is server " + id + " of this ensemble, as in its file myid."));
         List<Long> replaced = servers(plan, step -> step.action().replacesData());
         if (!replaced.isEmpty()) {
-            List<Long> full = members.ids(server -> server.report().lacksDiskSpace());
+            List<Long> full = members.ids(server ->
+                    server.report().raises(Alarm.DISK_LOW) || server.report().raises(Alarm.SAVE_FAILING));
             needs.add("A second copy of the data fits on " + Plan.names(replaced) + ", because the old data is kept."
                     + (full.isEmpty() ? "" : " Free disk space on " + Plan.names(full) + "."));
             steps.add(
@@ -45,8 +46,8 @@ final class Preconditions {
         }
         List<Long> withTool =
                 servers(plan, step -> step.command().containsAll(List.of("zkTool.sh", RemedyAction.CONFIG)));
-        List<Long> foreign = members.ids(
-                server -> withTool.contains(server.id()) && !server.report().has(Field.INSTANCE));
+        List<Long> foreign = members.ids(server ->
+                withTool.contains(server.id()) && server.report().software().instance() == null);
         if (!foreign.isEmpty()) {
             needs.add("This release's zkTool.sh is on the PATH on " + Plan.names(foreign)
                     + ", where ZooKeeper or an earlier release runs.");

@@ -5,7 +5,7 @@ import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
@@ -42,18 +42,18 @@ final class RunningMembers {
         List<Member> all = status.members();
         EnsembleConfig config = preferred.isEmpty() ? status.config() : null;
         List<Member> sorted = all.stream()
-                .filter(server -> server.report().has(Field.STATE) && !isShadow(server, all))
+                .filter(server -> server.report().responded() && !isShadow(server, all))
                 .sorted(Comparator.comparing(
                         server -> server.address() == null || !preferred.contains(server.address())))
                 .toList();
         for (Member server : sorted) {
-            Long id = server.id() == null ? server.report().get(Field.ID) : server.id();
+            Long id = server.id() == null ? server.report().id() : server.id();
             if (id != null && byId.putIfAbsent(id, server.withId(id)) != null) {
                 duplicates.add(server.withId(id));
             }
         }
         for (Member server : sorted) {
-            Long id = server.report().get(Field.FORMER_ID);
+            Long id = server.report().data().formerId();
             if (id != null && line(id).isPresent()) {
                 // A server that has taken the id at another address is the duplicate.
                 Member holder = byId.get(id);
@@ -69,21 +69,22 @@ final class RunningMembers {
 
     /** Returns whether a server is a shadow. Earlier releases do not report the setting. Their serving shadow is an observer that no voter lists. */
     private static boolean isShadow(Member server, List<Member> all) {
-        if (server.report().has(Field.SHADOW)) {
-            return server.report().is(Field.SHADOW);
+        Boolean reported = server.report().software().shadow();
+        if (reported != null) {
+            return reported;
         }
         Long id = server.id();
         return server.report().waitsFor(WaitReason.SHADOW_WITHOUT_LEADER)
                 || (id != null
-                        && server.report().is(Field.ROLE, Role.OBSERVER)
+                        && server.report().role() == Role.OBSERVER
                         && all.stream()
-                                .filter(other -> !other.report().is(Field.ROLE, Role.OBSERVER))
+                                .filter(other -> other.report().role() != Role.OBSERVER)
                                 .flatMap(other -> other.report().membership().stream())
                                 .noneMatch(members -> members.servers().containsKey(id)));
     }
 
     static boolean isStandalone(Member server) {
-        return server.report().is(Field.ROLE, Role.STANDALONE);
+        return server.report().role() == Role.STANDALONE;
     }
 
     /** Returns whether a server serves as a member. */
@@ -93,7 +94,7 @@ final class RunningMembers {
 
     /** Returns whether a server may have client writes that no other one has, because it has run standalone. */
     static boolean hasForked(Member server) {
-        Fork fork = server.report().get(Field.FORK);
+        Fork fork = server.report().data().fork();
         return fork == null ? isStandalone(server) && znodes(server) > 0 : fork != Fork.NONE;
     }
 
@@ -176,14 +177,14 @@ final class RunningMembers {
     Optional<ServerLine> privateLine(long id) {
         return Optional.ofNullable(byId.get(id)).map(Member::report).flatMap(report -> report.config()
                 .map(own -> own.servers().get(id))
-                .filter(line -> line.quorumAddress().isWildcard() || report.is(Field.HOST_ALIAS)));
+                .filter(line -> line.quorumAddress().isWildcard() || report.has(Note.HOST_ALIAS)));
     }
 
     /** Returns those of some members that run at another address than an ensemble lists for their ids, so that they cannot use its lines. */
     List<Long> elsewhere(EnsembleConfig ensemble, Collection<Long> ids) {
         return ids(server -> ids.contains(server.id())
                 && server.report().hasOtherAddressThan(ensemble)
-                && !server.report().is(Field.HOST_ALIAS));
+                && !server.report().has(Note.HOST_ALIAS));
     }
 
     /**
@@ -202,7 +203,7 @@ final class RunningMembers {
 
     /** Returns whether a member is known to help to elect one with data after it has been emptied. */
     boolean votesWhenEmptied(long id) {
-        return get(id).report().is(Field.AUTOCREATE);
+        return get(id).report().software().autocreate();
     }
 
     /**
@@ -235,7 +236,7 @@ final class RunningMembers {
      * membership a version.
      */
     boolean reconfigEnabled(long id) {
-        Boolean reported = get(id).report().get(Field.RECONFIG_ENABLED);
+        Boolean reported = get(id).report().software().reconfigEnabled();
         return reported == null
                 ? membership(id).filter(members -> members.version() != 0).isPresent()
                 : reported;
@@ -259,15 +260,15 @@ final class RunningMembers {
     static long zxid(Member server) {
         MemberStatus report = server.report();
         return Objects.requireNonNullElse(
-                report.get(Field.READABLE_ZXID),
+                report.data().readableZxid(),
                 Math.max(
-                        Objects.requireNonNullElse(report.get(Field.LOGGED_ZXID), 0L),
-                        Objects.requireNonNullElse(report.get(Field.ZXID), 0L)));
+                        Objects.requireNonNullElse(report.data().loggedZxid(), 0L),
+                        Objects.requireNonNullElse(report.data().zxid(), 0L)));
     }
 
     /** Returns the number of znodes that clients have created. A damaged member has loaded none. */
     static long znodes(Member server) {
-        return Math.max(0, Objects.requireNonNullElse(server.report().get(Field.ZNODES), 0L) - BUILT_IN_ZNODES);
+        return Math.max(0, Objects.requireNonNullElse(server.report().data().znodes(), 0L) - BUILT_IN_ZNODES);
     }
 
     /** Returns the members with data, the one with the highest zxid first. Intact voters precede others with the same zxid. */

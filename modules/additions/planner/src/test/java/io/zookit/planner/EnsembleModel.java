@@ -3,7 +3,6 @@ package io.zookit.planner;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Fork;
@@ -237,34 +236,30 @@ final class EnsembleModel {
     }
 
     private static MemberStatus report(Host host) {
-        MemberStatus.Builder report = MemberStatus.builder()
-                .set(Field.INSTANCE, host.name)
-                .set(
-                        Field.STATE,
-                        host.leader != null || host.isStandalone() ? MemberState.SERVING : MemberState.LEADERLESS)
-                .set(Field.ZXID, host.zxid(host.applied))
-                .set(Field.LOGGED_ZXID, host.zxid(host.log.size()))
-                .set(Field.ZNODES, 5L + host.applied)
-                .set(Field.FORK, host.forked ? Fork.STANDALONE : Fork.NONE)
-                .set(Field.ALARMS, host.cannotSave ? "save_failing" : "");
+        MembResponse report = new MembResponse()
+                .set("instance", host.name)
+                .set("state", host.leader != null || host.isStandalone() ? MemberState.SERVING : MemberState.LEADERLESS)
+                .set("zxid", host.zxid(host.applied))
+                .set("logged_zxid", host.zxid(host.log.size()))
+                .set("znodes", 5L + host.applied)
+                .set("fork", host.forked ? Fork.STANDALONE : Fork.NONE)
+                .set("alarms", host.cannotSave ? "save_failing" : "");
         if (host.isStandalone()) {
-            return report.set(Field.ROLE, Role.STANDALONE)
-                    .set(Field.FORMER_ID, host.id)
-                    .build();
+            return report.set("role", Role.STANDALONE).set("former_id", host.id).build();
         }
-        report.set(Field.ID, host.id)
-                .set(Field.AUTOCREATE, true)
-                .set(Field.RECONFIG_ENABLED, false)
-                .set(Field.SHADOW, false)
+        report.set("id", host.id)
+                .set("autocreate", true)
+                .set("reconfig_enabled", false)
+                .set("shadow", false)
                 .config(host.lines.entrySet().stream()
                         .map(line -> "server." + line.getKey() + "=" + line.getValue() + ":2888:3888")
                         .collect(Collectors.joining("\n")));
         return host.leader == null
-                ? report.set(Field.WAIT_REASON, host.reason).build()
-                : report.set(Field.ROLE, host.leader == host ? Role.LEADER : Role.FOLLOWER)
-                        .set(Field.LEADER, host.leader.id)
-                        .set(Field.EPOCH, host.epoch)
-                        .set(Field.DIGEST, Digest.OK)
+                ? report.set("wait_reason", host.reason).build()
+                : report.set("role", host.leader == host ? Role.LEADER : Role.FOLLOWER)
+                        .set("leader", host.leader.id)
+                        .set("epoch", host.epoch)
+                        .set("digest", Digest.OK)
                         .build();
     }
 

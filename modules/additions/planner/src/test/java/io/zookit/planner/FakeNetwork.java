@@ -2,7 +2,6 @@ package io.zookit.planner;
 
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MembershipLookup;
 import io.zookit.health.Network;
 import io.zookit.health.ProbeException;
@@ -37,7 +36,7 @@ final class FakeNetwork implements Network {
         if (!command.equals("srvr")) {
             return report.format();
         }
-        return report.has(Field.ROLE)
+        return report.role() != null
                 ? "Zookeeper version: 3.9.6-zookit-1, built on\n"
                 : "This ZooKeeper instance is not currently serving requests\n";
     }
@@ -45,7 +44,7 @@ final class FakeNetwork implements Network {
     @Override
     public void connect(Endpoint server) throws ProbeException {
         MemberStatus report = reports.get(server.host());
-        if (report == null || (server.port() != 2181 && report.is(Field.ROLE, MemberStatus.Role.STANDALONE))) {
+        if (report == null || (server.port() != 2181 && report.role() == MemberStatus.Role.STANDALONE)) {
             throw new ProbeException(failures.getOrDefault(server.host(), ProbeException.Kind.REFUSED), "failed");
         }
     }

@@ -21,15 +21,14 @@ import io.zookit.health.EnsembleStatus;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Integrity;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.health.ProbeException.Kind;
 import io.zookit.wire.Fork;
-import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,7 +44,7 @@ class PlannerTest {
     private static final String THREE = lines("1", "2", "3");
     private static final String WITH_OBSERVER = lines("1", "2", "3", "4:observer");
 
-    private final List<MemberStatus.Builder> reports = new ArrayList<>();
+    private final List<MembResponse> reports = new ArrayList<>();
     private final FakeNetwork network = new FakeNetwork();
     private String lines = THREE;
     private boolean reconfigEnabled;
@@ -58,39 +57,39 @@ class PlannerTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    private MemberStatus.Builder member(long id) {
-        MemberStatus.Builder report = MemberStatus.builder()
-                .set(Field.ID, id)
-                .set(Field.INSTANCE, "instance " + reports.size())
-                .set(Field.ALARMS, "")
-                .set(Field.ZXID, 0x100000010L)
-                .set(Field.ZNODES, 15)
-                .set(Field.INTEGRITY, Integrity.OK)
-                .set(Field.RECONFIG_ENABLED, reconfigEnabled)
-                .set(Field.AUTOCREATE, autocreate)
+    private MembResponse member(long id) {
+        MembResponse report = new MembResponse()
+                .set("id", id)
+                .set("instance", "instance " + reports.size())
+                .set("alarms", "")
+                .set("zxid", 0x100000010L)
+                .set("znodes", 15)
+                .set("integrity", Integrity.OK)
+                .set("reconfig_enabled", reconfigEnabled)
+                .set("autocreate", autocreate)
                 .config(withheld ? "" : lines);
         reports.add(report);
         return report;
     }
 
-    private MemberStatus.Builder waiting(long id, WaitReason reason) {
+    private MembResponse waiting(long id, WaitReason reason) {
         return member(id)
-                .set(Field.STATE, MemberState.LEADERLESS)
-                .set(Field.WAIT_REASON, reason)
-                .set(Field.WAIT_DIAGNOSIS, reason.with("").diagnosis())
-                .memberIds(Field.MEMBER_IDS, lines);
+                .set("state", MemberState.LEADERLESS)
+                .set("wait_reason", reason)
+                .set("wait_diagnosis", reason.with("").diagnosis())
+                .memberIds("member_ids", lines);
     }
 
     /** Adds an ensemble whose first server leads. */
     private void serving(long epoch, long znodes, long... ids) {
         for (long id : ids) {
             member(id)
-                    .set(Field.STATE, MemberState.SERVING)
-                    .set(Field.ROLE, id == ids[0] ? Role.LEADER : id == 4 ? Role.OBSERVER : Role.FOLLOWER)
-                    .set(Field.LEADER, ids[0])
-                    .set(Field.EPOCH, epoch)
-                    .set(Field.ZNODES, 5 + znodes)
-                    .set(Field.DIGEST, Digest.OK);
+                    .set("state", MemberState.SERVING)
+                    .set("role", id == ids[0] ? Role.LEADER : id == 4 ? Role.OBSERVER : Role.FOLLOWER)
+                    .set("leader", ids[0])
+                    .set("epoch", epoch)
+                    .set("znodes", 5 + znodes)
+                    .set("digest", Digest.OK);
         }
     }
 
@@ -105,9 +104,7 @@ class PlannerTest {
 
     private EnsembleStatus status() {
         network.reports.keySet().removeIf(host -> host.startsWith("zk"));
-        reports.stream()
-                .map(MemberStatus.Builder::build)
-                .forEach(report -> network.reports.put("zk" + report.get(Field.ID), report));
+        reports.stream().map(MembResponse::build).forEach(report -> network.reports.put("zk" + report.id(), report));
         return network.collect(Plan.concat(network.reports.keySet(), network.failures.keySet()));
     }
 
@@ -149,7 +146,8 @@ class PlannerTest {
     }
 
     private String cause(long id) {
-        return status().member(id).orElseThrow().report().text(Field.WAIT_CAUSE);
+        return MemberStatus.text(
+                status().member(id).orElseThrow().report().checks().waitCause());
     }
 
     @ParameterizedTest
@@ -184,8 +182,8 @@ class PlannerTest {
     @Test
     void aLostQuorumIsForcedLastAndOnTheLongestLog() {
         lines = lines("1", "2", "3", "4", "5");
-        MemberStatus.Builder first = waiting(1, NO_QUORUM).set(Field.LOGGED_ZXID, 0x100000010L);
-        waiting(2, NO_QUORUM).set(Field.LOGGED_ZXID, 0x100000011L);
+        MembResponse first = waiting(1, NO_QUORUM).set("logged_zxid", 0x100000010L);
+        waiting(2, NO_QUORUM).set("logged_zxid", 0x100000011L);
         absent(MemberState.UNREACHABLE, 3, 4, 5);
         assertPlans(
                 "start 345",
@@ -197,7 +195,7 @@ class PlannerTest {
                 "If no majority with intact data can start, continue with server 2 (zxid 0x100000011, 10 znodes).",
                 plans().get(2).summary());
         assertEquals("Writes that are not on server 2 are lost.", plans().get(2).loss());
-        first.set(Field.FORK, Fork.STANDALONE);
+        first.set("fork", Fork.STANDALONE);
         assertTrue(plans().get(0).loss().startsWith("No data is discarded. It is not known whether"));
         assertEquals(
                 List.of(List.of(2L), List.of(1L)),
@@ -214,7 +212,7 @@ class PlannerTest {
     @Test
     void aPlanChecksTheDisksAndTheCredentialsBeforeItEmptiesAMember() {
         reconfigEnabled = true;
-        waiting(2, CONFLICT_WITH_LEADER).set(Field.ALARMS, "disk_low");
+        waiting(2, CONFLICT_WITH_LEADER).set("alarms", "disk_low");
         lines = lines("1");
         serving(1_000, 10, 1);
         Plan plan = plans().get(0);
@@ -299,23 +297,23 @@ class PlannerTest {
     @Test
     void theLeadersDataComesFirstUnlessTheOtherHistoryHasMoreWrites() {
         serving(2, 5, 2, 3);
-        reports.get(0).set(Field.ZXID, 0x200000004L);
-        MemberStatus.Builder late = waiting(1, CONFLICT_WITH_LEADER).set(Field.ZNODES, 14);
+        reports.get(0).set("zxid", 0x200000004L);
+        MembResponse late = waiting(1, CONFLICT_WITH_LEADER).set("znodes", 14);
         String keepLeader = "stop 1, resync 1, start 1; keeps 2";
         String keepMember = "stop 23, move_data 23, start 23; keeps 1";
         assertPlans(keepLeader, keepMember);
-        late.set(Field.ZNODES, 15);
+        late.set("znodes", 15);
         assertPlans(keepMember, keepLeader);
-        reports.get(0).set(Field.ZXID, 0x200001000L);
+        reports.get(0).set("zxid", 0x200001000L);
         assertPlans(keepLeader, keepMember);
-        late.set(Field.ZNODES, 16);
+        late.set("znodes", 16);
         assertPlans(keepMember, keepLeader);
     }
 
     @Test
     void resyncIsNotOfferedWithoutDigests() {
         serving(1, 10, 2, 3);
-        reports.get(1).set(Field.DIGEST, Digest.MISMATCH);
+        reports.get(1).set("digest", Digest.MISMATCH);
         waiting(1, CONFLICT_WITH_LEADER);
         assertEquals(List.of(1L), step(0, RemedyAction.MOVE_DATA).servers());
     }
@@ -328,7 +326,7 @@ class PlannerTest {
         waiting(1, CONFLICT_WITH_LEADER);
         String keepMember = "stop 23, move_data 23, set_lines 23, start 23; keeps 1";
         assertPlans("stop 1, resync 1, start 1; keeps 2", keepMember);
-        reports.get(1).set(Field.DIGEST, Digest.MISMATCH);
+        reports.get(1).set("digest", Digest.MISMATCH);
         assertPlans("stop 1, move_data 1, set_lines 1, start 1; keeps 2", keepMember);
     }
 
@@ -338,11 +336,11 @@ class PlannerTest {
         reports.get(2).config("server.3=private:2888:3888");
         network.reports.put(
                 "copy",
-                MemberStatus.builder()
-                        .set(Field.STATE, MemberState.SERVING)
-                        .set(Field.ROLE, Role.STANDALONE)
-                        .set(Field.FORMER_ID, 3)
-                        .set(Field.FORK, Fork.NONE)
+                new MembResponse()
+                        .set("state", MemberState.SERVING)
+                        .set("role", Role.STANDALONE)
+                        .set("former_id", 3)
+                        .set("fork", Fork.NONE)
                         .build());
         assertPlans("stop_duplicate 3");
         assertEquals(List.of("copy:2181"), step(0, RemedyAction.STOP_DUPLICATE).lines());
@@ -354,7 +352,7 @@ class PlannerTest {
     @Test
     void emptiedMembersWouldWaitForAVoterThatIsDown() {
         waiting(1, CONFLICT_WITHOUT_LEADER);
-        waiting(2, CONFLICT_WITHOUT_LEADER).set(Field.ZNODES, 20);
+        waiting(2, CONFLICT_WITHOUT_LEADER).set("znodes", 20);
         absent(MemberState.DOWN, 3);
         assertEquals(
                 List.of("start_voters []", "force_member [2]", "force_member [1]"),
@@ -392,7 +390,7 @@ class PlannerTest {
 
     @Test
     void theOldDataOfARemovedMemberNeverComesFirst() {
-        waiting(3, NO_QUORUM).set(Field.ZNODES, 1_000);
+        waiting(3, NO_QUORUM).set("znodes", 1_000);
         lines = lines("1", "2");
         serving(2, 10, 1, 2);
         assertEquals(List.of(1L), plans().get(0).kept());
@@ -400,11 +398,11 @@ class PlannerTest {
 
     @Test
     void aRemovedMemberIsNotAddedAgain() {
-        MemberStatus.Builder removed = waiting(3, NO_QUORUM);
+        MembResponse removed = waiting(3, NO_QUORUM);
         lines = lines("1", "2");
         serving(2, 10, 1, 2);
         assertEquals(List.of(3L), step(0, RemedyAction.KEEP_STOPPED).servers());
-        removed.set(Field.WAIT_REASON, REPAIR_NOT_AUTOMATIC).set(Field.ZXID, 0);
+        removed.set("wait_reason", REPAIR_NOT_AUTOMATIC).set("zxid", 0);
         assertPlans("stop 3, keep_stopped 3; keeps 1");
         assertTrue(plans().get(0).summary().contains("The membership lacks server 3."));
     }
@@ -419,7 +417,7 @@ class PlannerTest {
 
     @Test
     void aForcedQuorumOmitsARemovedMember() {
-        waiting(3, NO_QUORUM).set(Field.ZXID, 0x100000001L);
+        waiting(3, NO_QUORUM).set("zxid", 0x100000001L);
         lines = lines("1", "2", "5");
         waiting(1, NO_QUORUM);
         reports.add(reports.remove(0));
@@ -432,14 +430,14 @@ class PlannerTest {
 
     @Test
     void noWritesAreGivenUpWhileAnApacheMemberReportsNoZxid() {
-        reports.add(MemberStatus.builder().set(Field.ID, 2).set(Field.STATE, MemberState.LEADERLESS));
-        MemberStatus.Builder member = waiting(1, MISSING_DATA).set(Field.ZXID, 0);
+        reports.add(new MembResponse().set("id", 2).set("state", MemberState.LEADERLESS));
+        MembResponse member = waiting(1, MISSING_DATA).set("zxid", 0);
         absent(MemberState.DOWN, 3);
         assertPlans("start 3");
         assertTrue(plans().get(0).summary().contains("the zxid of server 2 is not known"));
-        member.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER)
-                .set(Field.INTEGRITY, Integrity.DAMAGED)
-                .set(Field.READABLE_ZXID, 0x100000001L);
+        member.set("wait_reason", REPAIR_NEEDS_LEADER)
+                .set("integrity", Integrity.DAMAGED)
+                .set("readable_zxid", 0x100000001L);
         assertPlans("start 3");
     }
 
@@ -448,7 +446,7 @@ class PlannerTest {
         serving(1, 10, 2, 3);
         waiting(1, REPAIR_NOT_AUTOMATIC);
         assertPlans("stop 1, resync 1, start 1");
-        reports.get(1).set(Field.DIGEST, Digest.MISMATCH);
+        reports.get(1).set("digest", Digest.MISMATCH);
         assertPlans("stop 1, move_data 1, start 1; keeps 2");
     }
 
@@ -466,16 +464,14 @@ class PlannerTest {
         autocreate = true;
         lines = lines("1", "4", "5");
         waiting(1, NO_PREVIOUS_QUORUM);
-        Stream.of(4, 5).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        Stream.of(4, 5).forEach(id -> waiting(id, MISSING_DATA).set("zxid", 0));
         assertPlans("stop 145, replace_membership 1, create_initialize 4, start 1, start 4, wait 4, start 5; keeps 1");
     }
 
     @Test
     void anEditBeforeTheFirstWriteCanBeUndone() {
         lines = lines("1");
-        waiting(1, NO_PREVIOUS_QUORUM)
-                .memberIds(Field.PREVIOUS_MEMBER_IDS, THREE)
-                .set(Field.ZXID, 0);
+        waiting(1, NO_PREVIOUS_QUORUM).memberIds("previous_member_ids", THREE).set("zxid", 0);
         assertPlans("stop 1, restore_lines 123, start 123");
     }
 
@@ -483,7 +479,7 @@ class PlannerTest {
     void anEditIsNotAppliedIfNoNewVoterHasData() {
         lines = lines("1:observer", "4", "5", "6");
         waiting(1, NO_PREVIOUS_QUORUM);
-        Stream.of(4, 5, 6).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        Stream.of(4, 5, 6).forEach(id -> waiting(id, MISSING_DATA).set("zxid", 0));
         assertEquals(List.of(1L), step(0, RemedyAction.FORCE_QUORUM).servers());
     }
 
@@ -492,7 +488,7 @@ class PlannerTest {
         withheld = true;
         lines = THREE + "\ngroup.1=1:2:3\nweight.1=0";
         waiting(1, VOTERS_ABSTAIN);
-        Stream.of(2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        Stream.of(2, 3).forEach(id -> waiting(id, MISSING_DATA).set("zxid", 0));
         assertEquals(List.of(1L), step(0, RemedyAction.FORCE_QUORUM).servers());
     }
 
@@ -501,10 +497,10 @@ class PlannerTest {
         lines = lines("1");
         serving(1, 10, 1);
         lines = lines("1", "4:observer");
-        MemberStatus.Builder shadow = waiting(4, REPAIR_NOT_AUTOMATIC).set(Field.SHADOW, true);
+        MembResponse shadow = waiting(4, REPAIR_NOT_AUTOMATIC).set("shadow", true);
         assertPlans("stop 4, resync 4, start 4");
         assertTrue(step(0, RemedyAction.RESYNC).text().endsWith("--server zk1:2181"));
-        shadow.set(Field.WAIT_REASON, REPAIR_WOULD_LOSE_DATA);
+        shadow.set("wait_reason", REPAIR_WOULD_LOSE_DATA);
         assertPlans("check_access 4", "stop 4, move_data 4, start 4");
     }
 
@@ -512,7 +508,7 @@ class PlannerTest {
     void onlyAsManyEmptyVotersAreInitializedAsTheQuorumNeeds() {
         lines = lines("1", "2", "3", "4", "5");
         waiting(1, VOTERS_ABSTAIN);
-        Stream.of(2, 3, 4).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        Stream.of(2, 3, 4).forEach(id -> waiting(id, MISSING_DATA).set("zxid", 0));
         absent(MemberState.DOWN, 5);
         assertPlans("start 5", "stop 23, create_initialize 23, start 23; keeps 1");
     }
@@ -520,7 +516,7 @@ class PlannerTest {
     @Test
     void anObserverWithTheOnlyDataForcesAQuorum() {
         lines = WITH_OBSERVER;
-        Stream.of(1, 2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        Stream.of(1, 2, 3).forEach(id -> waiting(id, MISSING_DATA).set("zxid", 0));
         waiting(4, VOTERS_ABSTAIN);
         assertPlans("stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, create_initialize 12,"
                 + " start 4, start 12, wait 12, start 3, wait 1234, stop 1234, set_lines 1234, start 1234; keeps 4");
@@ -535,18 +531,18 @@ class PlannerTest {
 
         reports.clear();
         waiting(1, VOTERS_ABSTAIN);
-        Stream.of(2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        Stream.of(2, 3).forEach(id -> waiting(id, MISSING_DATA).set("zxid", 0));
         assertEquals(List.of(1L), step(0, RemedyAction.FORCE_QUORUM).servers());
     }
 
     @Test
     void emptiedApacheMembersJoinAForcedQuorum() {
         for (long id = 2; id <= 3; id++) {
-            reports.add(MemberStatus.builder()
-                    .set(Field.STATE, MemberState.SERVING)
-                    .set(Field.ROLE, id == 2 ? Role.LEADER : Role.FOLLOWER)
-                    .set(Field.ID, id)
-                    .set(Field.ZNODES, 15)
+            reports.add(new MembResponse()
+                    .set("state", MemberState.SERVING)
+                    .set("role", id == 2 ? Role.LEADER : Role.FOLLOWER)
+                    .set("id", id)
+                    .set("znodes", 15)
                     .config(lines));
         }
         waiting(1, CONFLICT_WITH_LEADER);
@@ -560,9 +556,9 @@ class PlannerTest {
     void anIntactQuorumThatCannotConnectGivesUpNoData() {
         String reconnect = "stop 123, open_ports 123, align_settings 123, start 123";
         Stream.of(1, 2).forEach(id -> waiting(id, CANNOT_JOIN));
-        MemberStatus.Builder third = waiting(3, MISSING_DATA).set(Field.ZXID, 0);
+        MembResponse third = waiting(3, MISSING_DATA).set("zxid", 0);
         assertPlans(reconnect);
-        third.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER).set(Field.INTEGRITY, Integrity.DAMAGED);
+        third.set("wait_reason", REPAIR_NEEDS_LEADER).set("integrity", Integrity.DAMAGED);
         assertPlans(reconnect);
     }
 
@@ -571,9 +567,9 @@ class PlannerTest {
         waiting(1, VOTERS_ABSTAIN);
         for (int id = 2; id <= 3; id++) {
             waiting(id, REPAIR_NEEDS_LEADER)
-                    .set(Field.INTEGRITY, Integrity.DAMAGED)
-                    .set(Field.ZXID, 0)
-                    .set(Field.READABLE_ZXID, 0x10000000eL + id);
+                    .set("integrity", Integrity.DAMAGED)
+                    .set("zxid", 0)
+                    .set("readable_zxid", 0x10000000eL + id);
         }
         assertEquals(List.of(3L), step(0, RemedyAction.FORCE_QUORUM).servers());
     }
@@ -581,13 +577,13 @@ class PlannerTest {
     @Test
     void startingAVoterIsNotOfferedIfTheEditedLinesLackThePreviousQuorum() {
         lines = lines("1", "4", "5");
-        MemberStatus.Builder old = waiting(1, NO_PREVIOUS_QUORUM).memberIds(Field.PREVIOUS_MEMBER_IDS, THREE);
-        waiting(4, NO_PREVIOUS_QUORUM).set(Field.ZXID, 0);
+        MembResponse old = waiting(1, NO_PREVIOUS_QUORUM).memberIds("previous_member_ids", THREE);
+        waiting(4, NO_PREVIOUS_QUORUM).set("zxid", 0);
         absent(MemberState.DOWN, 5);
         assertPlans(
                 "stop 14, restore_lines 123, start 123",
                 "stop 14, replace_membership 1, create_initialize 4, start 1, start 4; keeps 1");
-        old.memberIds(Field.PREVIOUS_MEMBER_IDS, lines("1", "2", "5"));
+        old.memberIds("previous_member_ids", lines("1", "2", "5"));
         assertEquals(Remedy.START_VOTERS, plans().get(0).remedy());
     }
 
@@ -596,20 +592,20 @@ class PlannerTest {
         lines = lines("1", "2", "3", "5", "6");
         serving(1, 10, 1, 2, 3);
         waiting(5, STORAGE_STALLED);
-        waiting(6, CONFLICT_WITH_LEADER).set(Field.ZXID, 0);
+        waiting(6, CONFLICT_WITH_LEADER).set("zxid", 0);
         assertPlans("restore_disk 5, stop 6, resync 6, start 6; keeps 1");
     }
 
     @Test
     void theCauseOfCannotJoinSelectsTheSteps() {
         serving(1, 10, 2, 3);
-        MemberStatus.Builder member = waiting(1, CANNOT_JOIN);
+        MembResponse member = waiting(1, CANNOT_JOIN);
         String everywhere = "stop 123, open_ports 123, align_settings 123, start 123";
         assertEquals(null, cause(1));
-        member.set(Field.WAIT_DIAGNOSIS, "the connection to the leader, server 2" + Wait.CLOSED);
+        member.set("join_failure", "connection_closed");
         assertEquals("connection_closed", cause(1));
         assertPlans("open_ports 1, stop 1, align_settings 1, start 1", everywhere);
-        member.set(Field.WAIT_DIAGNOSIS, "the leader, server 2" + Wait.UNREACHABLE);
+        member.set("join_failure", "leader_unreachable");
         assertEquals("leader_unreachable", cause(1));
         assertPlans("open_ports 1", everywhere);
         member.config("server.2=zk2:2999:3888");
@@ -626,7 +622,9 @@ class PlannerTest {
         assertPlans("stop_duplicate 3");
         assertEquals(List.of("clone:2181"), step(0, RemedyAction.STOP_DUPLICATE).lines());
         assertEquals(1, status().faultTolerance());
-        assertEquals("duplicate_id", status().members().get(3).report().text(Field.WAIT_CAUSE));
+        assertEquals(
+                "duplicate_id",
+                status().members().get(3).report().checks().waitCause().name().toLowerCase(Locale.ROOT));
     }
 
     @Test

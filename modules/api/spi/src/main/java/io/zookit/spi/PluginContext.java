@@ -78,6 +78,13 @@ public interface PluginContext {
      */
     default void warningCheck(Supplier<Optional<String>> check) {}
 
+    /**
+     * Registers a source for a fact in this server's status. Call this while the plugin is being created.
+     *
+     * @param source returns the current fact, or empty if there is none. Must be fast, thread-safe and free of I/O
+     */
+    default void statusFact(Supplier<Optional<StatusFact>> source) {}
+
     /** Returns the division of the server's memory. A plugin sizes its buffers by it, because the server may not have the whole JVM. */
     default MemoryBudget memoryBudget() {
         return MemoryBudget.ofThisJvm();

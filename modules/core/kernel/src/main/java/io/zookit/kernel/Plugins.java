@@ -22,6 +22,7 @@ import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.authorization.Authorizer;
@@ -508,6 +509,11 @@ public final class Plugins {
      */
     public Map<String, List<Double>> numbers() {
         return metrics.now();
+    }
+
+    /** Returns the facts that the plugins add to the server's status. */
+    public List<StatusFact> statusFacts() {
+        return metrics.facts();
     }
 
     /** Returns the metrics that plugins define themselves. {@link #metrics} includes their values. Thread-safe. */

@@ -8,6 +8,7 @@ import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.metrics.Metric;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -44,6 +45,11 @@ record ServerPluginContext(
     @Override
     public void measure(String metric, DoubleSupplier number) {
         numbers.add(plugin, metric, number);
+    }
+
+    @Override
+    public void statusFact(Supplier<Optional<StatusFact>> source) {
+        numbers.add(plugin, source);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.zookit.monitoring;
 
 import io.zookit.health.ActivePlugin;
 import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.metrics.Metric;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,11 @@ public interface RuntimeInfo {
      */
     default long nearlyFullHeapBytes() {
         return 0;
+    }
+
+    /** Returns the facts that plugins add to the server's status. */
+    default List<StatusFact> statusFacts() {
+        return List.of();
     }
 
     /** Returns the values measured by plugins, by metric name. Several plugins may report the same metric. */

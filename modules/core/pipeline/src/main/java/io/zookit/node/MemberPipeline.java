@@ -1,5 +1,6 @@
 package io.zookit.node;
 
+import io.zookit.health.MemberStatus.Digest;
 import io.zookit.integrity.DataRepair;
 import io.zookit.member.digest.ComparisonRequests;
 import io.zookit.member.digest.DivergenceMonitor;
@@ -97,6 +98,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WaitReason;
 import java.util.Map;
@@ -312,7 +314,8 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
             waitReport.update(WaitReason.parse(wait.reason())
                     .orElse(WaitReason.ELECTING)
                     .with(wait.detail())
-                    .withLogDetail(wait.logDetail()));
+                    .withLogDetail(wait.logDetail())
+                    .withJoinFailure(JoinFailure.parse(wait.cause())));
         } else if (event instanceof RepairRefused refusal) {
             node.parts.repair().leaderRejected(refusal.reason());
         } else if (event instanceof ClientAddressChanged change) {
@@ -612,7 +615,7 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
     }
 
     /** Returns the {@link LeaderDigests#status}, or {@code null} while the data is not trusted. Call only on the state thread. */
-    private @Nullable String digestStatus() {
+    private @Nullable Digest digestStatus() {
         return node.parts.repair().state().whileServing(role.serves()).isTrusted()
                 ? digests.status(role.leads())
                 : null;
@@ -704,7 +707,7 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
                 node.options.digest(), recovered.inStep(), difference -> DigestReports.publish(attributes, difference));
         digests.comparison().restart(recovered.inStep(), recovered.mismatchZxid());
         server.metrics().gauge("digest_mismatches_count", digests.comparison()::mismatches);
-        server.metrics().gauge("digest_differs", () -> LeaderDigests.MISMATCH.equals(digestStatus()) ? 1 : 0);
+        server.metrics().gauge("digest_differs", () -> digestStatus() == Digest.MISMATCH ? 1 : 0);
         commitLatency = new CommitLatency(server.metrics());
         apply = node.newApplyStage(this::applied);
 

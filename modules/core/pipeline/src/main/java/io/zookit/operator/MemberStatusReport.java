@@ -1,11 +1,25 @@
 package io.zookit.operator;
 
+import io.zookit.health.Alarm;
+import io.zookit.health.EnsembleConfig;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Checks;
+import io.zookit.health.MemberStatus.Conditions;
+import io.zookit.health.MemberStatus.Console;
+import io.zookit.health.MemberStatus.Data;
+import io.zookit.health.MemberStatus.Details;
+import io.zookit.health.MemberStatus.Integrity;
+import io.zookit.health.MemberStatus.Revocations;
+import io.zookit.health.MemberStatus.Role;
+import io.zookit.health.MemberStatus.Service;
+import io.zookit.health.MemberStatus.Software;
+import io.zookit.health.MemberStatus.Waiting;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.StorageFacts;
+import io.zookit.member.peer.DigestReports;
+import io.zookit.member.peer.StatusAttributes;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
@@ -14,16 +28,23 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.monitor.HeapMonitor;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.spi.StatusFact;
+import io.zookit.spi.consensus.MemberReport;
 import io.zookit.tree.Znode;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.StoredValue;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,118 +62,162 @@ public record MemberStatusReport(
 
     /** See {@link PipelineFacts#memberStatus}. */
     MemberStatus of(PipelineFacts facts, boolean trusted) {
-        EnsembleMemberFacts ensemble = facts.ensemble();
+        EnsembleMemberFacts member = facts.ensemble();
         StorageFacts storage = StorageFacts.of(repair, facts.lastZxid());
-        MemberStatus.Builder status = MemberStatus.builder()
-                .set(Field.STATE, facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS)
-                .setText(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
-                .set(Field.RELAY, acceptsRelays ? true : null)
-                .set(Field.RELAY_WATCH_CHECK, acceptsRelays ? true : null)
-                .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
-                .set(Field.COMMIT, options.runtime().commit())
-                .set(Field.STORAGE, options.runtime().storage())
-                .set(Field.INSTANCE, Long.toHexString(facts.startup().instance()))
-                .set(Field.ZXID, facts.lastZxid())
-                .set(Field.LOGGED_ZXID, storage.loggedZxid())
-                .set(Field.FORK, storage.fork())
-                .set(
-                        Field.CLIENTS,
-                        facts.server().connections().stream()
-                                .filter(MemberStatusReport::isClient)
-                                .count())
-                .set(Field.ZNODES, facts.nodeCount())
-                .set(Field.LOG_STALL_MILLIS, facts.logHangsMillis());
-        DataState data = facts.dataState();
-        status.setText(Field.INTEGRITY, data.text());
-        if (data.awaitsRepair()) {
-            status.set(Field.REPAIR_OBSTACLE, repair.obstacle().detail());
-            repair.readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
-        }
-        if (ensemble != null) {
-            facts.currentWait().ifPresent(wait -> addWait(wait, ensemble, status));
-            status.set(Field.ID, options.runtime().serverId())
-                    .setText(Field.RECONFIG_ENABLED, ensemble.sharedSettings().ownValue("reconfigEnabled"))
-                    .set(Field.AUTOCREATE, options.runtime().createsDatabase())
-                    .set(Field.SHADOW, ensemble.sessions().isShadow())
-                    .set(
-                            Field.EPOCH,
-                            facts.serves()
-                                    ? Long.valueOf(Zxid.epoch(facts.role().epochZxid()))
-                                    : null)
-                    .set(Field.DRAINING, facts.isDraining())
-                    .set(Field.TRANSFER, ensemble.controller().lastTransfer());
-        } else if (storage.fork() != null) {
-            options.runtime().formerServerId().ifPresent(id -> status.set(Field.FORMER_ID, id));
-        }
-        Map<String, List<Double>> pluginMetrics = options.runtime().plugins();
-        status.set(Field.CLIENT_REVOCATIONS, revocations(pluginMetrics, "client_revocations"))
-                .set(Field.QUORUM_REVOCATIONS, revocations(pluginMetrics, "quorum_revocations"));
-        // A caller who may not see the details still gets the conditions that follow from them, so they go to a
-        // separate builder.
-        MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
-        addDetails(facts, pluginMetrics, details);
-        return status.conditions(details.set(Field.SAVE_FAILING, storage.isSaveFailing() ? true : null)
-                        .build())
-                .build();
+        Map<String, List<Double>> metrics = options.runtime().plugins();
+        Optional<EnsembleConfig> config =
+                Optional.ofNullable(member).map(EnsembleMemberFacts::membership).flatMap(EnsembleConfig::parse);
+        Optional<Wait> wait = member == null ? Optional.empty() : facts.currentWait();
+        Optional<EnsembleConfig> previous = wait.filter(it -> it.reason() == WaitReason.NO_PREVIOUS_QUORUM)
+                .map(it -> repair.storage().values().get(StoredValue.MEMBERSHIP.key()))
+                .flatMap(stored -> EnsembleConfig.parse(new String(stored, StandardCharsets.UTF_8)));
+        MemberStatus status = new MemberStatus(
+                member == null ? null : options.runtime().serverId(),
+                facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS,
+                facts.serves() || facts.readsOnly() ? Role.of(facts.mode()) : null,
+                member != null && facts.serves()
+                        ? Long.valueOf(Zxid.epoch(facts.role().epochZxid()))
+                        : null,
+                software(facts, member),
+                service(facts, member),
+                data(facts, storage, member),
+                wait.map(it -> new Waiting(it.reason().code(), it.diagnosis(), it.joinFailure(), config, previous))
+                        .orElse(null),
+                conditions(facts, storage, metrics, member),
+                config,
+                details(facts, metrics, member, previous),
+                Checks.NONE);
+        return trusted || isOpenToAnyone(facts) ? status : status.withoutDetails();
     }
 
-    /**
-     * Adds the reason why this member waits, and the ids of the members. No session can read the membership without a leader, so the ids that a plan
-     * needs are open to anyone.
-     */
-    private void addWait(Wait wait, EnsembleMemberFacts ensemble, MemberStatus.Builder status) {
-        status.set(Field.WAIT_REASON, wait.reason())
-                .set(Field.WAIT_DIAGNOSIS, wait.diagnosis())
-                .memberIds(Field.MEMBER_IDS, Objects.requireNonNullElse(ensemble.membership(), ""))
-                .memberIds(Field.PREVIOUS_MEMBER_IDS, previousMembership(ensemble));
+    private Software software(PipelineFacts facts, @Nullable EnsembleMemberFacts member) {
+        String reconfigEnabled = member == null ? null : member.sharedSettings().ownValue("reconfigEnabled");
+        return new Software(
+                facts.version().replaceFirst(",.*", ""),
+                options.runtime().commit(),
+                options.runtime().storage(),
+                Long.toHexString(facts.startup().instance()),
+                acceptsRelays,
+                reconfigEnabled == null ? null : Boolean.valueOf(reconfigEnabled),
+                member != null && options.runtime().createsDatabase(),
+                member == null ? null : member.sessions().isShadow());
     }
 
-    /** Returns the stored membership if the edited server lines wait for a quorum of it, or else an empty string. */
-    private String previousMembership(EnsembleMemberFacts ensemble) {
-        byte[] stored = ensemble.waitReport().current().reason() == WaitReason.NO_PREVIOUS_QUORUM
-                ? repair.storage().values().get(StoredValue.MEMBERSHIP.key())
-                : null;
-        return stored == null ? "" : new String(stored, StandardCharsets.UTF_8);
+    private static Service service(PipelineFacts facts, @Nullable EnsembleMemberFacts member) {
+        long clients = facts.server().connections().stream()
+                .filter(MemberStatusReport::isClient)
+                .count();
+        return member == null
+                ? new Service(clients, facts.logHangsMillis(), null, null, null)
+                : new Service(
+                        clients,
+                        facts.logHangsMillis(),
+                        facts.isDraining(),
+                        member.controller().lastTransfer(),
+                        Optional.ofNullable(member.secret())
+                                .map(secret -> secret.status())
+                                .orElse(null));
     }
 
-    private void addDetails(PipelineFacts facts, Map<String, List<Double>> pluginMetrics, MemberStatus.Builder status) {
-        EnsembleMemberFacts ensemble = facts.ensemble();
-        DataState data = facts.dataState();
+    private Data data(PipelineFacts facts, StorageFacts storage, @Nullable EnsembleMemberFacts member) {
+        DataState state = facts.dataState();
+        return new Data(
+                facts.lastZxid(),
+                storage.loggedZxid(),
+                state.awaitsRepair() ? boxed(repair.readableZxid()) : null,
+                (long) facts.nodeCount(),
+                storage.fork(),
+                member == null && storage.fork() != null
+                        ? boxed(options.runtime().formerServerId())
+                        : null,
+                member == null ? null : member.digestStatus().get(),
+                member != null && repair.isUnconfirmed(),
+                Integrity.valueOf(state.name()),
+                state.awaitsRepair() ? repair.obstacle().detail() : null);
+    }
+
+    private Conditions conditions(
+            PipelineFacts facts,
+            StorageFacts storage,
+            Map<String, List<Double>> metrics,
+            @Nullable EnsembleMemberFacts member) {
+        List<MemberReport> reports =
+                member == null ? List.of() : member.attributes().reports();
+        Map<Alarm, Boolean> alarms = new EnumMap<>(Map.of(
+                Alarm.CERTIFICATE_PROBLEM, isPositive(metrics, "certificate_problems"),
+                Alarm.QUORUM_CERTIFICATE_REJECTED, isPositive(metrics, "quorum_certificate_rejected"),
+                Alarm.PURGE_FAILING, facts.snapshots().isPurgeFailing(),
+                Alarm.SAVE_FAILING, storage.isSaveFailing(),
+                Alarm.LINES_NOT_APPLIED,
+                        reports.stream()
+                                .anyMatch(own -> own.id() == options.runtime().serverId()
+                                        && own.attributes().containsKey(MembershipRules.UNAPPLIED_ATTRIBUTE))));
+        alarms.values().removeIf(raised -> !raised);
+        return new Conditions(
+                alarms.keySet(),
+                List.of(),
+                member == null ? Set.of() : Set.copyOf(member.voters().undersized()),
+                DigestReports.majorityAgainstLeader(reports),
+                revocations(StatusFact.Port.CLIENT),
+                revocations(StatusFact.Port.QUORUM));
+    }
+
+    private Details details(
+            PipelineFacts facts,
+            Map<String, List<Double>> metrics,
+            @Nullable EnsembleMemberFacts member,
+            Optional<EnsembleConfig> previous) {
+        List<MemberReport> reports =
+                member == null ? List.of() : member.attributes().reports();
         long disk = diskSpace.bytesBeforeFloor();
-        status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
-        status.set(Field.CERTIFICATE_SECONDS, minDaysAsSeconds(pluginMetrics, "certificate_days_left"))
-                .set(Field.QUORUM_CERTIFICATE_SECONDS, minDaysAsSeconds(pluginMetrics, "quorum_certificate_days_left"))
-                .set(Field.RENEWAL_SECONDS, minDaysAsSeconds(pluginMetrics, "certificate_renewal_days_left"))
-                .set(Field.CERTIFICATE_PROBLEM, flag(pluginMetrics, "certificate_problems"))
-                .set(Field.QUORUM_CERTIFICATE_REJECTED, flag(pluginMetrics, "quorum_certificate_rejected"));
-        List<String> warnings = options.runtime().pluginWarnings().stream()
-                .map(text -> text.replaceFirst("\\.$", ""))
-                .toList();
-        status.set(Field.PLUGIN_WARNINGS, warnings.isEmpty() ? null : String.join("; ", warnings));
-        List<String> failures = options.runtime().readinessFailures();
-        status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
-        facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
-        status.set(Field.PURGE_FAILING, facts.snapshots().isPurgeFailing() ? true : null);
-        status.plugins(options.runtime().activePlugins())
-                .set(Field.CONSOLE_HTTP_ADDRESS, adminAddress(pluginMetrics, "console_http_port"))
-                .set(Field.CONSOLE_HTTPS_ADDRESS, adminAddress(pluginMetrics, "console_https_port"));
         long heapLimit = heap.dataLimitBytes();
-        if (heapLimit != 0) {
-            status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);
-        }
-        if (ensemble != null) {
-            status.previousConfig(facts.serves() ? "" : previousMembership(ensemble))
-                    .setText(Field.DIGEST, ensemble.digestStatus().get())
-                    .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
-            ensemble.describe(options.runtime().serverId(), status);
-        }
+        return new Details(
+                heapLimit == 0 ? null : heap.ownHeadroomBytes(),
+                heapLimit == 0 ? null : heapLimit,
+                disk == Long.MAX_VALUE || facts.dataState().awaitsRepair() ? null : disk,
+                boxed(facts.snapshots().historySeconds()),
+                minDaysAsSeconds(metrics, "certificate_days_left"),
+                minDaysAsSeconds(metrics, "quorum_certificate_days_left"),
+                minDaysAsSeconds(metrics, "certificate_renewal_days_left"),
+                options.runtime().activePlugins(),
+                joined(options.runtime().pluginWarnings().stream()
+                        .map(text -> text.replaceFirst("\\.$", ""))
+                        .toList()),
+                joined(options.runtime().readinessFailures()),
+                pluginFacts(StatusFact.Console.class)
+                        .map(it -> new Console(new Endpoint(options.runtime().adminHost(), it.port()), it.secure()))
+                        .findFirst()
+                        .orElse(null),
+                member == null ? null : member.sharedSettings().differences(),
+                reports.stream()
+                        .filter(it ->
+                                member != null && member.role().serves() && StatusAttributes.leads(it, member.role()))
+                        .map(MemberReport::id)
+                        .findFirst()
+                        .orElse(null),
+                member == null ? Map.of() : StatusAttributes.peers(reports, member.role()),
+                member == null ? List.of() : member.elections().recent(),
+                previous);
     }
 
-    private @Nullable String adminAddress(Map<String, List<Double>> pluginMetrics, String portMetric) {
-        List<Double> port = pluginMetrics.get(portMetric);
-        return port == null
-                ? null
-                : new Endpoint(options.runtime().adminHost(), port.get(0).intValue()).toString();
+    private <T extends StatusFact> Stream<T> pluginFacts(Class<T> type) {
+        return options.runtime().statusFacts().stream().filter(type::isInstance).map(type::cast);
+    }
+
+    private @Nullable Revocations revocations(StatusFact.Port port) {
+        return pluginFacts(StatusFact.Revocations.class)
+                .filter(it -> it.port() == port)
+                .map(it -> new Revocations(it.count(), Long.toHexString(it.fingerprint())))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static @Nullable Long boxed(OptionalLong value) {
+        return value.isPresent() ? value.getAsLong() : null;
+    }
+
+    private static @Nullable String joined(List<String> clauses) {
+        return clauses.isEmpty() ? null : String.join("; ", clauses);
     }
 
     /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */
@@ -163,17 +228,8 @@ public record MemberStatusReport(
                 .orElse(null);
     }
 
-    private static @Nullable String revocations(Map<String, List<Double>> pluginMetrics, String name) {
-        List<Double> count = pluginMetrics.get(name);
-        List<Double> fingerprint = pluginMetrics.get(name + "_fingerprint");
-        return count == null || fingerprint == null
-                ? null
-                : count.get(0).longValue() + ","
-                        + Long.toHexString(fingerprint.get(0).longValue());
-    }
-
-    private static @Nullable Boolean flag(Map<String, List<Double>> pluginMetrics, String metric) {
-        return pluginMetrics.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? true : null;
+    private static boolean isPositive(Map<String, List<Double>> pluginMetrics, String metric) {
+        return pluginMetrics.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0);
     }
 
     private static boolean isClient(ClientConnection connection) {

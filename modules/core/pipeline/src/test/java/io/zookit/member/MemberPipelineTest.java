@@ -47,7 +47,7 @@ class MemberPipelineTest {
                 new ReplicaEvent.SynchronizationStarted(),
                 new ReplicaEvent.DataIncomplete(),
                 new ReplicaEvent.OutageShared(true),
-                new ReplicaEvent.Waiting("no_quorum", "", ""),
+                new ReplicaEvent.Waiting("no_quorum", "", "", ""),
                 new ReplicaEvent.RepairRefused("a test"));
         for (ReplicaEvent event : events) {
             MemberFixture fixture = new MemberFixture();

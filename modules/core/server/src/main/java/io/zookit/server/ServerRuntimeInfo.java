@@ -9,6 +9,7 @@ import io.zookit.health.ActivePlugin;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.storagehost.StorageOwnership;
 import io.zookit.storagehost.StorageSelection;
@@ -76,6 +77,7 @@ final class ServerRuntimeInfo implements RuntimeInfo {
     private final Supplier<List<Metric>> pluginMetrics;
     private final Supplier<List<String>> readinessFailures;
     private final Supplier<List<String>> pluginWarnings;
+    private final Supplier<List<StatusFact>> statusFacts;
     private final List<ActivePlugin> activePlugins;
 
     /**
@@ -99,6 +101,7 @@ final class ServerRuntimeInfo implements RuntimeInfo {
             Supplier<List<Metric>> pluginMetrics,
             Supplier<List<String>> readinessFailures,
             Supplier<List<String>> pluginWarnings,
+            Supplier<List<StatusFact>> statusFacts,
             List<ActivePlugin> activePlugins) {
         this.config = running.get();
         this.running = running;
@@ -113,6 +116,7 @@ final class ServerRuntimeInfo implements RuntimeInfo {
         this.pluginMetrics = pluginMetrics;
         this.readinessFailures = readinessFailures;
         this.pluginWarnings = pluginWarnings;
+        this.statusFacts = statusFacts;
         this.activePlugins = List.copyOf(activePlugins);
     }
 
@@ -286,6 +290,11 @@ final class ServerRuntimeInfo implements RuntimeInfo {
     @Override
     public List<Metric> pluginMetrics() {
         return pluginMetrics.get();
+    }
+
+    @Override
+    public List<StatusFact> statusFacts() {
+        return statusFacts.get();
     }
 
     @Override

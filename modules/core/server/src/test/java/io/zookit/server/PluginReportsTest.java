@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
+import io.zookit.health.Alarm;
 import io.zookit.health.MemberStatus;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
@@ -82,13 +83,13 @@ class PluginReportsTest {
             assertFalse(watched.readiness().good());
             assertTrue(watched.readiness().reason().endsWith("is not ready: no?keys"), watched.readiness()::reason);
             assertTrue(watched.life().good());
-            assertTrue(status(server).hasUnreadyPlugin());
+            assertTrue(status(server).raises(Alarm.PLUGIN_NOT_READY));
             assertEquals(0, client.getData("/", false).error());
             failure.set(null);
             assertFalse(watched.readiness().good());
             failure.set(Optional.empty());
             assertTrue(watched.readiness().good());
-            assertFalse(status(server).hasUnreadyPlugin());
+            assertFalse(status(server).raises(Alarm.PLUGIN_NOT_READY));
         }
     }
 
@@ -96,7 +97,7 @@ class PluginReportsTest {
     void aWarningAppearsInTheStatusOfAReadyServer() throws IOException {
         try (ZookitServer server = start(context -> context.warningCheck(() -> Optional.of("old\nkeys")))) {
             assertTrue(watched.readiness().good());
-            assertEquals("old?keys", status(server).text(MemberStatus.Field.PLUGIN_WARNINGS));
+            assertEquals("old?keys", status(server).details().pluginWarnings());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;
@@ -33,8 +32,9 @@ final class AddressBook {
     void update(EnsembleConfig config, List<Observation> observations) {
         for (Observation observation : observations) {
             for (long id : config.servers().keySet()) {
-                published(observation, id, PeerField.ADDRESS).ifPresent(address -> plainPorts.put(id, address));
-                published(observation, id, PeerField.SECURE_ADDRESS).ifPresent(address -> securePorts.put(id, address));
+                MemberStatus.Peer published = observation.report().peer(id);
+                Optional.ofNullable(published.address()).ifPresent(address -> plainPorts.put(id, address));
+                Optional.ofNullable(published.secureAddress()).ifPresent(address -> securePorts.put(id, address));
             }
             Endpoint address = observation.address();
             ServerLine line = observation.id() == null ? null : config.servers().get(observation.id());
@@ -50,10 +50,6 @@ final class AddressBook {
         for (Map<Long, Endpoint> known : List.of(responded, plainPorts, securePorts)) {
             known.keySet().retainAll(config.servers().keySet());
         }
-    }
-
-    private static Optional<Endpoint> published(Observation observation, long id, PeerField field) {
-        return Optional.ofNullable(observation.report().peer(id, field)).flatMap(Endpoint::parse);
     }
 
     /** Returns the address at which a member accepts this kind of connection, if it is known. */

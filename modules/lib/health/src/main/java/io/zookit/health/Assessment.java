@@ -2,11 +2,13 @@ package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberStatus.Checks;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
-import io.zookit.health.MemberStatus.PeerField;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
+import io.zookit.wire.JoinFailure;
+import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +43,7 @@ final class Assessment {
         Optional<Observation> witness = leader(servers)
                 .or(() -> servers.stream().filter(Observation::serves).findFirst());
         this.observations = ServerIds.withUniqueIds(servers).stream()
-                .map(server -> JoinFailure.explain(server, servers))
+                .map(server -> withWaitCause(server, servers))
                 .map(server ->
                         witness.isPresent() ? inferState(server, witness.get().report()) : server)
                 .toList();
@@ -52,10 +54,23 @@ final class Assessment {
                 .orElse(null);
     }
 
+    /** Adds the cause to the report of a member that cannot join, unless it has one. */
+    private static Observation withWaitCause(Observation server, List<Observation> all) {
+        MemberStatus report = server.report();
+        if (!report.waitsFor(WaitReason.CANNOT_JOIN) || report.checks().waitCause() != null) {
+            return server;
+        }
+        JoinFailure cause = leader(all).map(List::of).orElse(all).stream()
+                        .anyMatch(other -> report.hasOtherLinesThan(other.report()))
+                ? JoinFailure.SERVER_LINES_DIFFER
+                : Objects.requireNonNull(report.waiting()).joinFailure();
+        return cause == null ? server : server.with(cause);
+    }
+
     /** Returns whether any server is known to be a member, even if it withholds the membership. */
     private boolean isEnsemble() {
         return config != null
-                || observations.stream().anyMatch(server -> server.report().has(Field.ID));
+                || observations.stream().anyMatch(server -> server.report().id() != null);
     }
 
     /** Returns the leader with the highest epoch. A deposed leader may not have noticed its successor yet. */
@@ -66,10 +81,10 @@ final class Assessment {
     }
 
     static long epoch(Observation server) {
-        Long epoch = server.report().get(Field.EPOCH);
+        Long epoch = server.report().epoch();
         return epoch != null
                 ? epoch
-                : Zxid.epoch(Objects.requireNonNullElse(server.report().get(Field.ZXID), 0L));
+                : Zxid.epoch(Objects.requireNonNullElse(server.report().data().zxid(), 0L));
     }
 
     /**
@@ -77,8 +92,8 @@ final class Assessment {
      * epochs, only the transactions of the leader's last epoch are counted.
      */
     static Optional<Long> lag(Observation member, Observation leader) {
-        Long own = member.report().get(Field.ZXID);
-        Long newest = leader.report().get(Field.ZXID);
+        Long own = member.report().data().zxid();
+        Long newest = leader.report().data().zxid();
         if (own == null || newest == null) {
             return Optional.empty();
         }
@@ -94,28 +109,26 @@ final class Assessment {
      */
     private Observation inferState(Observation server, MemberStatus witness) {
         Long id = server.id();
-        String connected = id == null || !server.mayServeOthers() ? null : witness.peer(id, PeerField.CONNECTED);
+        Boolean connected =
+                (id == null || !server.mayServeOthers()) ? null : witness.peer(id).connected();
         if (id == null || connected == null) {
             return server;
         }
-        if (!connected.equals("true")) {
+        if (!connected) {
             String detail = "not connected to the leader; " + server.detail();
             return new Observation(
                     id, server.address(), MemberState.UNREACHABLE, detail, server.certificateFault(), server.report());
         }
-        Role role = witness.is(Field.LEADER, id) ? Role.LEADER : isVoter(server) ? Role.FOLLOWER : Role.OBSERVER;
-        MemberStatus report = MemberStatus.builder()
-                .set(Field.ROLE, role)
-                .set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
-                .set(Field.EPOCH, witness.get(Field.EPOCH))
-                .build();
+        Role role =
+                id.equals(witness.details().leader()) ? Role.LEADER : isVoter(server) ? Role.FOLLOWER : Role.OBSERVER;
+        MemberStatus report = MemberStatus.of(null, role, witness.epoch()).with(Checks.NONE.with(Note.INFERRED));
         String detail = "as reported by the leader; " + server.detail();
         return new Observation(id, server.address(), MemberState.SERVING, detail, server.certificateFault(), report);
     }
 
     private boolean isVoter(Observation server) {
         if (config == null) {
-            return !server.report().is(Field.WAIT_CAUSE, JoinFailure.DUPLICATE_ID)
+            return server.report().checks().waitCause() != JoinFailure.DUPLICATE_ID
                     && !server.hasRole(Role.OBSERVER)
                     && (!server.hasRole(Role.STANDALONE) || server.equals(leader));
         }
@@ -130,12 +143,14 @@ final class Assessment {
         if (server.hasRole(Role.LEADER) || server.hasRole(Role.STANDALONE)) {
             return server.equals(leader);
         }
-        return !server.report().has(Field.EPOCH) || (epoch(server) == epoch(leader) && server.mayFollow(leader));
+        return server.report().epoch() == null || (epoch(server) == epoch(leader) && server.mayFollow(leader));
     }
 
     private boolean isInDigestMajority(Observation server) {
         Long id = server.id();
-        return id != null && leader != null && leader.report().peer(id, PeerField.DIGEST_MAJORITY) != null;
+        return id != null
+                && leader != null
+                && leader.report().conditions().digestMajority().contains(id);
     }
 
     /**
@@ -143,7 +158,7 @@ final class Assessment {
      * majority of the voters agree on another digest.
      */
     private boolean hasDiverged(Observation server) {
-        boolean mismatch = server.report().is(Field.DIGEST, Digest.MISMATCH);
+        boolean mismatch = server.report().data().digest() == Digest.MISMATCH;
         if (observations.stream().noneMatch(this::isInDigestMajority)) {
             return mismatch;
         }
@@ -159,7 +174,7 @@ final class Assessment {
     private boolean hasQuorumDespiteTimeouts(List<Member> members) {
         if (members.stream()
                 .filter(member -> member.voter() || member.inQuorum())
-                .anyMatch(member -> member.report().is(Field.WRITE, WriteCheck.Result.COMPLETED))) {
+                .anyMatch(member -> member.report().checks().write() == WriteCheck.Result.COMPLETED)) {
             return true;
         }
         return faultTolerance(members, member -> member.inQuorum() || isStillConnected(member))
@@ -172,7 +187,7 @@ final class Assessment {
         return id != null
                 && leader != null
                 && member.state() == MemberState.UNREACHABLE
-                && "true".equals(leader.report().peer(id, PeerField.CONNECTED));
+                && Boolean.TRUE.equals(leader.report().peer(id).connected());
     }
 
     private Member member(Observation server) {
@@ -284,9 +299,9 @@ final class Assessment {
     private List<String> unknowns(List<Member> members) {
         List<String> unknowns = new ArrayList<>();
         for (Member member : members) {
-            String remedy = member.report().text(Field.ALARMS_UNKNOWN);
-            if (remedy != null && !member.isRevoked()) {
-                unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
+            if (member.report().has(Note.INFERRED) && !member.isRevoked()) {
+                unknowns.add("The disk, heap and certificates of " + member.name()
+                        + " were not checked. Run zkTool.sh status with its client address and TLS settings.");
             }
         }
         if (config == null && leader != null && leader.hasRole(Role.LEADER)) {
@@ -304,7 +319,7 @@ final class Assessment {
                                 members,
                                 member -> member.inQuorum()
                                         && !member.diverged()
-                                        && !member.report().is(Field.UNCONFIRMED))
+                                        && !member.report().data().unconfirmed())
                         .isEmpty();
     }
 
@@ -348,7 +363,8 @@ final class Assessment {
                     + assumed;
         }
         List<Member> inQuorum = members.stream().filter(Member::inQuorum).toList();
-        if (inQuorum.size() > 1 && inQuorum.stream().allMatch(member -> Alarm.DISK_FULL.isRaised(member.report()))) {
+        if (inQuorum.size() > 1
+                && inQuorum.stream().allMatch(member -> member.report().raises(Alarm.DISK_FULL))) {
             return "Writes that add data are rejected: every serving member has a full disk.";
         }
         if (leader != null && leader.hasRole(Role.STANDALONE)) {

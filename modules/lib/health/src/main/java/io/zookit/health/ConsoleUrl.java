@@ -1,7 +1,5 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Field;
-import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +14,14 @@ final class ConsoleUrl {
      * @param line the member's server line, or {@code null} if it is not known
      */
     static Optional<String> of(MemberStatus report, @Nullable ServerLine line) {
-        if (line == null) {
+        MemberStatus.Console console = report.details().console();
+        if (line == null || console == null) {
             return Optional.empty();
         }
-        String secure = report.text(Field.CONSOLE_HTTPS_ADDRESS);
-        return Optional.ofNullable(secure == null ? report.text(Field.CONSOLE_HTTP_ADDRESS) : secure)
-                .flatMap(Endpoint::parse)
+        return Optional.of(console.address())
                 .map(line::reachable)
                 .filter(address -> address.host().matches("[\\w.:-]+") && !address.isWildcard())
                 .filter(address -> !address.isLoopback() || line.quorumAddress().isLoopback())
-                .map(address -> (secure == null ? "http://" : "https://") + address + "/console");
+                .map(address -> (console.secure() ? "https://" : "http://") + address + "/console");
     }
 }

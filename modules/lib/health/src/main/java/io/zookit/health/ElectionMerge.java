@@ -33,7 +33,7 @@ final class ElectionMerge {
         Map<Long, List<Election>> byEpoch = new TreeMap<>(Comparator.<Long>reverseOrder());
         for (Observation member : observations) {
             Election.Result previous = null;
-            for (Election election : member.report().elections()) {
+            for (Election election : member.report().details().elections()) {
                 (previous == null ? startups : leaderLosses).add(election);
                 Election.Result result = election.result();
                 if (result != null && (previous == null || previous.epoch() < result.epoch())) {

@@ -1,7 +1,5 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Field;
-import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
@@ -90,7 +88,7 @@ public record EnsembleStatus(
 
         /** Returns whether the member has been drained of clients. */
         public boolean draining() {
-            return report.is(Field.DRAINING);
+            return Boolean.TRUE.equals(report.service().draining());
         }
 
         /** Returns whether the query has rejected the member's certificate as revoked. The member may still serve other clients. */
@@ -155,8 +153,8 @@ public record EnsembleStatus(
         MemberStatus leader = leader().map(Member::report).orElse(null);
         return id != null
                 && leader != null
-                && leader.has(Field.QUORUM_CERTIFICATE_SECONDS)
-                && "true".equals(leader.peer(id, PeerField.CONNECTED))
+                && leader.details().quorumCertificateSeconds() != null
+                && Boolean.TRUE.equals(leader.peer(id).connected())
                 && member.certificateFault() == CertificateFault.OUT_OF_DATE;
     }
 
@@ -169,7 +167,7 @@ public record EnsembleStatus(
 
     /** Returns whether the server is standalone. */
     public boolean standalone() {
-        return leader().filter(leader -> leader.report().is(Field.ROLE, Role.STANDALONE))
+        return leader().filter(leader -> leader.report().role() == Role.STANDALONE)
                 .isPresent();
     }
 
@@ -206,31 +204,33 @@ public record EnsembleStatus(
         fields.put("quorum_address", line == null ? null : line.quorumAddress().toString());
         fields.put("state", member.state().text());
         fields.put("detail", member.detail());
-        fields.put("role", report.text(Field.ROLE));
+        fields.put("role", MemberStatus.text(report.role()));
         fields.put("voter", member.voter());
         fields.put("draining", member.draining());
-        fields.put("zxid", zxid(report, Field.ZXID));
-        fields.put("logged_zxid", zxid(report, Field.LOGGED_ZXID));
+        fields.put("zxid", zxid(report.data().zxid()));
+        fields.put("logged_zxid", zxid(report.data().loggedZxid()));
         fields.put("lag", member.lag());
-        fields.put("version", report.text(Field.VERSION));
-        fields.put("commit", report.text(Field.COMMIT));
-        fields.put("storage", report.text(Field.STORAGE));
-        fields.put("clients", report.get(Field.CLIENTS));
-        fields.put("znodes", report.get(Field.ZNODES));
-        fields.put("heap_headroom_bytes", report.get(Field.HEAP_HEADROOM_BYTES));
-        fields.put("heap_limit_bytes", report.get(Field.HEAP_LIMIT_BYTES));
-        fields.put("disk_headroom_bytes", report.get(Field.DISK_HEADROOM_BYTES));
-        fields.put("digest", report.text(Field.DIGEST));
-        fields.put("history_seconds", report.get(Field.HISTORY_SECONDS));
+        fields.put("version", report.software().version());
+        fields.put("commit", report.software().commit());
+        fields.put("storage", report.software().storage());
+        fields.put("clients", report.service().clients());
+        fields.put("znodes", report.data().znodes());
+        fields.put("heap_headroom_bytes", report.details().heapHeadroomBytes());
+        fields.put("heap_limit_bytes", report.details().heapLimitBytes());
+        fields.put("disk_headroom_bytes", report.details().diskHeadroomBytes());
+        fields.put("digest", MemberStatus.text(report.data().digest()));
+        fields.put("history_seconds", report.details().historySeconds());
         fields.put("diverged", member.diverged());
-        fields.put("integrity", report.text(Field.INTEGRITY));
-        fields.put("readable_zxid", zxid(report, Field.READABLE_ZXID));
-        fields.put("wait_reason", report.text(Field.WAIT_REASON));
-        fields.put("wait_cause", report.text(Field.WAIT_CAUSE));
-        fields.put("write", report.text(Field.WRITE));
-        fields.put("certificate_seconds_left", report.get(Field.CERTIFICATE_SECONDS));
-        fields.put("quorum_certificate_seconds_left", report.get(Field.QUORUM_CERTIFICATE_SECONDS));
-        List<ActivePlugin> plugins = report.plugins();
+        fields.put("integrity", MemberStatus.text(report.data().integrity()));
+        fields.put("readable_zxid", zxid(report.data().readableZxid()));
+        fields.put(
+                "wait_reason",
+                report.waiting() == null ? null : report.waiting().code());
+        fields.put("wait_cause", MemberStatus.text(report.checks().waitCause()));
+        fields.put("write", MemberStatus.text(report.checks().write()));
+        fields.put("certificate_seconds_left", report.details().certificateSeconds());
+        fields.put("quorum_certificate_seconds_left", report.details().quorumCertificateSeconds());
+        List<ActivePlugin> plugins = report.details().plugins();
         fields.put(
                 "plugins",
                 plugins.isEmpty()
@@ -240,8 +240,7 @@ public record EnsembleStatus(
         return fields;
     }
 
-    private static @Nullable String zxid(MemberStatus report, Field<Long> field) {
-        Long zxid = report.get(field);
+    private static @Nullable String zxid(@Nullable Long zxid) {
         return zxid == null ? null : Zxid.text(zxid);
     }
 

@@ -2,11 +2,10 @@ package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Integrity;
-import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.MembershipRules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ final class Findings {
 
     /** Returns whether a member can no longer acknowledge transactions. */
     static boolean isStalled(Member member) {
-        return Objects.requireNonNullElse(member.report().get(Field.LOG_STALL_MILLIS), 0L) >= STALLED_MILLIS;
+        return member.report().service().logStallMillis() >= STALLED_MILLIS;
     }
 
     /** Returns whether a member serves, could rejoin after another one's failure, and commit writes to correct data. */
@@ -38,17 +37,17 @@ final class Findings {
                 && !isUndersized(member, leader)
                 && ServerLineCheck.differences(member, leader, config).isEmpty()
                 && !isAtRisk(report)
-                && !report.is(Field.WRITE, WriteCheck.Result.TIMED_OUT)
-                && Objects.requireNonNullElse(report.get(Field.LOG_STALL_MILLIS), 0L) == 0
-                && !Alarm.DISK_FULL.isRaised(report)
-                && !Alarm.SAVE_FAILING.isRaised(report)
+                && report.checks().write() != WriteCheck.Result.TIMED_OUT
+                && report.service().logStallMillis() == 0
+                && !report.raises(Alarm.DISK_FULL)
+                && !report.raises(Alarm.SAVE_FAILING)
                 && !report.hasUnusableQuorumCertificate();
     }
 
     /** Returns whether the leader reports that a voter cannot hold the data. */
     private static boolean isUndersized(Member member, @Nullable MemberStatus leader) {
         Long id = member.id();
-        return id != null && leader != null && leader.peer(id, PeerField.UNDERSIZED) != null;
+        return id != null && leader != null && leader.conditions().undersized().contains(id);
     }
 
     /** Returns whether a server only appears to add redundancy, as when it is rebuilt with its old lines after {@code force-quorum}. */
@@ -56,27 +55,27 @@ final class Findings {
         return config != null
                 && config.voters().size() == 1
                 && !member.voter()
-                && member.report().is(Field.ROLE, Role.FOLLOWER);
+                && member.report().role() == Role.FOLLOWER;
     }
 
     private static boolean isAtRisk(MemberStatus report) {
-        return report.is(Field.INTEGRITY, Integrity.AT_RISK);
+        return report.data().integrity() == Integrity.AT_RISK;
     }
 
     private static String describeLeaderless(MemberStatus report) {
         String state = "is running but has no leader";
         if (report.awaitsRepair()) {
-            Long readable = report.get(Field.READABLE_ZXID);
-            state = (report.is(Field.INTEGRITY, Integrity.DAMAGED) ? "has corrupt data" : "has diverged data")
+            Long readable = report.data().readableZxid();
+            state = (report.data().integrity() == Integrity.DAMAGED ? "has corrupt data" : "has diverged data")
                     + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
                     + " and serves no clients";
-        } else if (report.is(Field.INTEGRITY, Integrity.COPYING)) {
+        } else if (report.data().integrity() == Integrity.COPYING) {
             state = "has incomplete data, and serves no clients until it has copied a leader's";
         }
-        String diagnosis = report.get(Field.WAIT_DIAGNOSIS);
-        return diagnosis == null
+        MemberStatus.Waiting waiting = report.waiting();
+        return waiting == null || waiting.diagnosis() == null
                 ? state
-                : state + ". " + diagnosis + ". See " + report.text(Field.WAIT_REASON) + " in docs/runbook.md";
+                : state + ". " + waiting.diagnosis() + ". See " + waiting.code() + " in docs/runbook.md";
     }
 
     /** Returns where to continue for an absent member of an ensemble that has a leader. Without a leader, there is a plan. */
@@ -96,29 +95,29 @@ final class Findings {
     }
 
     private static Optional<String> pluginOrCertificateWarning(MemberStatus report) {
-        if (!Alarm.PLUGIN_WARNING.isRaised(report)) {
+        if (!report.raises(Alarm.PLUGIN_WARNING)) {
             return certificateWarning(report);
         }
-        String details = report.text(Field.PLUGIN_WARNINGS);
+        String details = report.details().pluginWarnings();
         return Optional.of(certificateWarning(report).orElse("has a warning from a plugin")
                 + (details == null ? "; see its log" : ": " + details));
     }
 
     private static Optional<String> certificateWarning(MemberStatus report) {
-        Long secondsLeft = report.get(Field.CERTIFICATE_SECONDS);
-        if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
+        Long secondsLeft = report.details().certificateSeconds();
+        if (report.raises(Alarm.QUORUM_CERTIFICATE_EXPIRED)) {
             return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
         }
-        if (Alarm.QUORUM_CERTIFICATE_REJECTED.isRaised(report)) {
+        if (report.raises(Alarm.QUORUM_CERTIFICATE_REJECTED)) {
             return Optional.of("has a quorum certificate that other members reject");
         }
-        if (Alarm.CERTIFICATE_EXPIRED.isRaised(report)) {
+        if (report.raises(Alarm.CERTIFICATE_EXPIRED)) {
             return Optional.of("has an expired certificate, so new TLS connections fail");
         }
-        if (Alarm.CERTIFICATE_PROBLEM.isRaised(report)) {
+        if (report.raises(Alarm.CERTIFICATE_PROBLEM)) {
             return Optional.of("has a certificate problem");
         }
-        if (!Alarm.CERTIFICATE_EXPIRING.isRaised(report)) {
+        if (!report.raises(Alarm.CERTIFICATE_EXPIRING)) {
             return Optional.empty();
         }
         if (secondsLeft == null) {
@@ -133,7 +132,7 @@ final class Findings {
 
     private static List<String> serverLineProblems(
             Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
-        if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
+        if (member.report().raises(Alarm.LINES_NOT_APPLIED)) {
             return List.of("was started with server.N entries that do not apply. " + MembershipRules.EDIT_RULE);
         }
         List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, leader, config) : List.of();
@@ -155,15 +154,15 @@ final class Findings {
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
         switch (member.state()) {
             case SERVING -> {
-                if (report.is(Field.ROLE, Role.STANDALONE) && !member.leads()) {
-                    Long formerId = report.get(Field.FORMER_ID);
+                if (report.role() == Role.STANDALONE && !member.leads()) {
+                    Long formerId = report.data().formerId();
                     problems.add("is a standalone server, not a member"
                             + (formerId == null ? "" : ". It has the data of server " + formerId));
-                } else if (member.voter() && report.is(Field.ROLE, Role.OBSERVER)) {
+                } else if (member.voter() && report.role() == Role.OBSERVER) {
                     problems.add("is a voter in the leader's membership, but runs as an observer");
                 } else if (leader != null && !member.inQuorum()) {
                     problems.add(
-                            report.is(Field.ROLE, Role.LEADER)
+                            report.role() == Role.LEADER
                                     ? "also acts as a leader. If this persists, it is a split brain"
                                     : "does not follow the current leader");
                 } else if (isMissingVoter(member, config)) {
@@ -180,56 +179,56 @@ final class Findings {
                         + (connected ? ", but still connected to the leader" : "")
                         + (leader == null ? "" : nextStep(member, config, connected)));
         }
-        if (report.is(Field.WAIT_CAUSE, JoinFailure.DUPLICATE_ID)) {
-            problems.add("is a second server with the id " + report.get(Field.ID));
+        if (report.checks().waitCause() == JoinFailure.DUPLICATE_ID) {
+            problems.add("is a second server with the id " + report.id());
         }
         problems.addAll(serverLineProblems(member, leader, config));
         if (member.diverged()) {
             problems.add("has a digest mismatch: its data differs from "
-                    + (report.is(Field.DIGEST, Digest.MISMATCH) ? "the leader's" : "that of most voters"));
-        } else if (report.is(Field.DIGEST, Digest.MISMATCH)) {
+                    + (report.data().digest() == Digest.MISMATCH ? "the leader's" : "that of most voters"));
+        } else if (report.data().digest() == Digest.MISMATCH) {
             problems.add("differs from the leader, which has diverged");
         }
-        if (report.is(Field.WRITE, WriteCheck.Result.TIMED_OUT)) {
+        if (report.checks().write() == WriteCheck.Result.TIMED_OUT) {
             problems.add("did not complete a write in time");
         }
         if (isAtRisk(report)) {
             problems.add("has a corrupt file that a restart needs, and has not replaced it yet");
         }
         pluginOrCertificateWarning(report).ifPresent(problems::add);
-        long stall = Objects.requireNonNullElse(report.get(Field.LOG_STALL_MILLIS), 0L);
+        long stall = report.service().logStallMillis();
         if (stall > 0) {
             problems.add("has a transaction log that has made no progress for " + stall + " ms");
         }
-        if (Alarm.DISK_LOW.isRaised(report)) {
+        if (report.raises(Alarm.DISK_LOW)) {
             problems.add(
-                    Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
+                    report.raises(Alarm.DISK_FULL) ? "has a full disk and rejects writes" : "has a nearly full disk");
         }
-        if (Alarm.SAVE_FAILING.isRaised(report)) {
+        if (report.raises(Alarm.SAVE_FAILING)) {
             problems.add(
                     "cannot write to its disk, so it could not take part in an election; see \"Cannot save a value\" in its log");
         }
-        if (Alarm.PURGE_FAILING.isRaised(report)) {
+        if (report.raises(Alarm.PURGE_FAILING)) {
             problems.add(
                     "cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
         }
         if (isUndersized(member, leader)) {
             problems.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
-        } else if (Alarm.HEAP_LOW.isRaised(report)) {
-            problems.add(Alarm.HEAP_FULL.isRaised(report) ? "has a full heap" : "has a nearly full heap");
+        } else if (report.raises(Alarm.HEAP_LOW)) {
+            problems.add(report.raises(Alarm.HEAP_FULL) ? "has a full heap" : "has a nearly full heap");
         }
-        if (report.hasUnreadyPlugin()) {
-            String failures = report.text(Field.READINESS_FAILURES);
+        if (report.raises(Alarm.PLUGIN_NOT_READY)) {
+            String failures = report.details().readinessFailures();
             // Without a leader, /readyz reports only that.
             String source = member.state() == MemberState.LEADERLESS ? "log" : "/readyz";
             problems.add(failures == null ? "fails a readiness check; see its " + source : "reports that " + failures);
         }
-        if (Alarm.SETTINGS_DIFFER.isRaised(report)) {
+        if (report.raises(Alarm.SETTINGS_DIFFER)) {
             problems.add("differs from other members in "
                     + Objects.requireNonNullElse(
-                            report.text(Field.DIFFERING_SETTINGS), "settings that must be equal; see its log"));
+                            report.details().differingSettings(), "settings that must be equal; see its log"));
         }
-        Alarm.unrecognized(report).forEach(alarm -> problems.add("reports the alarm " + alarm));
+        report.conditions().newerAlarms().forEach(alarm -> problems.add("reports the alarm " + alarm));
         if (member.draining()) {
             problems.add("is drained and accepts no clients");
         }

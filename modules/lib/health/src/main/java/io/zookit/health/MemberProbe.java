@@ -1,8 +1,12 @@
 package io.zookit.health;
 
+import io.zookit.health.MemberStatus.Checks;
+import io.zookit.health.MemberStatus.Data;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
+import io.zookit.health.MemberStatus.Service;
+import io.zookit.health.MemberStatus.Software;
 import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,10 +40,8 @@ final class MemberProbe {
         Optional<String> progress =
                 version == null ? srvr.text().lines().skip(1).findFirst() : Optional.empty();
         if (progress.isPresent()) {
-            MemberStatus starting = MemberStatus.builder()
-                    .set(Field.STATE, MemberState.STARTING)
-                    .build();
-            return Observation.of(server, starting, MemberStatus.printable(progress.get()));
+            MemberStatus starting = MemberStatus.of(MemberState.STARTING, null, null);
+            return Observation.of(server, starting, MemberStatusCodec.printable(progress.get()));
         }
         Optional<MemberStatus> extended = version == null || srvr.isZookit()
                 ? MemberStatus.parse(tryCommand(server, MemberStatus.COMMAND))
@@ -58,7 +60,7 @@ final class MemberProbe {
         Endpoint address = seen.address();
         // Only Zookit reports an epoch.
         boolean withholds =
-                seen.report().has(Field.EPOCH) && seen.report().config().isEmpty();
+                seen.report().epoch() != null && seen.report().config().isEmpty();
         if (id == null || address == null || !(seen.mayServeOthers() || (inMember && withholds))) {
             return seen;
         }
@@ -92,36 +94,45 @@ final class MemberProbe {
 
     /** Builds the report from ZooKeeper's own commands, as far as the whitelist allows them. */
     private MemberStatus standard(Endpoint server, SrvrResponse srvr) throws ProbeException {
+        String version = srvr.version();
         String mode = srvr.mode();
         boolean serves = mode != null && !mode.equals("read-only");
         Integer connections = srvr.connections();
-        MemberStatus.Builder report = MemberStatus.builder()
-                .set(Field.STATE, serves ? MemberState.SERVING : MemberState.LEADERLESS)
-                .setText(Field.ROLE, mode)
-                .set(Field.VERSION, srvr.version())
-                .set(Field.ZXID, srvr.zxid())
-                // The count includes the connection of this query.
-                .set(Field.CLIENTS, connections == null ? null : Math.max(0, connections - 1L))
-                .setText(Field.ZNODES, srvr.znodes())
-                .setText(Field.LOG_STALL_MILLIS, srvr.logStallMillis());
-        if (serves) {
-            String conf = tryCommand(server, "conf");
-            if (EnsembleConfig.parse(conf).isPresent()) {
-                report.setText(Field.ID, SrvrResponse.find("serverId=([0-9]+)", conf))
-                        .config(conf);
-            }
-            String mismatches =
-                    SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", tryCommand(server, "mntr"));
-            if (mismatches != null) {
-                report.set(Field.DIGEST, mismatches.equals("0") ? Digest.OK : Digest.MISMATCH);
-            }
-        }
-        return report.build();
+        String conf = serves ? tryCommand(server, "conf") : "";
+        Optional<EnsembleConfig> config = EnsembleConfig.parse(conf);
+        String mismatches = serves
+                ? SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", tryCommand(server, "mntr"))
+                : null;
+        Digest digest = mismatches == null ? null : mismatches.equals("0") ? Digest.OK : Digest.MISMATCH;
+        // The count includes the connection of this query.
+        Long clients = connections == null ? null : Math.max(0, connections - 1L);
+        MemberStatus none = MemberStatus.empty();
+        return new MemberStatus(
+                config.isEmpty() ? null : SrvrResponse.number("serverId=([0-9]{1,18})", conf),
+                serves ? MemberState.SERVING : MemberState.LEADERLESS,
+                Role.of(mode),
+                null,
+                new Software(
+                        version == null ? null : MemberStatusCodec.printable(version),
+                        null,
+                        null,
+                        null,
+                        false,
+                        null,
+                        false,
+                        null),
+                new Service(clients, srvr.logStallMillis(), null, null, null),
+                new Data(srvr.zxid(), null, null, srvr.znodes(), null, null, digest, false, null, null),
+                null,
+                none.conditions(),
+                config,
+                none.details(),
+                Checks.NONE);
     }
 
     /** Adds the membership and the server id, by a {@link MembershipLookup}, to the report of a serving member that lacks them. */
     private MemberStatus withIdentity(Endpoint server, MemberStatus report) {
-        boolean inEnsemble = report.is(Field.STATE, MemberState.SERVING) && !report.is(Field.ROLE, Role.STANDALONE);
+        boolean inEnsemble = report.state() == MemberState.SERVING && report.role() != Role.STANDALONE;
         if (!inEnsemble || report.config().isPresent()) {
             return report;
         }
@@ -129,21 +140,16 @@ final class MemberProbe {
         if (found.isEmpty()) {
             return report;
         }
-        MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
-        // A report without an epoch comes from Apache ZooKeeper, whose config znode may be outdated.
-        completed.set(Field.UNVERIFIED_LINES, report.has(Field.EPOCH) ? null : true);
-        MemberStatus details = found.get().details();
+        Optional<EnsembleConfig> config = EnsembleConfig.parse(found.get().config());
+        long idByte = found.get().idByte();
+        Long id = report.id() != null
+                ? report.id()
+                : config.map(members -> members.idWithLowByte(idByte)).orElse(idByte);
+        MemberStatus complete = found.get().details();
         // Behind a load balancer, the session may have reached another member.
-        if (details != null && Objects.equals(details.get(Field.ID), report.get(Field.ID))) {
-            completed.addMissing(details);
-        }
-        if (!report.has(Field.ID)) {
-            int idByte = found.get().idByte();
-            long id = EnsembleConfig.parse(found.get().config())
-                    .map(config -> config.idWithLowByte(idByte))
-                    .orElse((long) idByte);
-            completed.set(Field.ID, id);
-        }
-        return completed.build();
+        MemberStatus source = complete != null && Objects.equals(complete.id(), report.id()) ? complete : report;
+        MemberStatus completed = report.withIdentity(id, config, source.details());
+        // A report without an epoch comes from Apache ZooKeeper, whose config znode may be outdated.
+        return report.epoch() == null ? completed.with(Checks.NONE.with(Note.UNVERIFIED_LINES)) : completed;
     }
 }

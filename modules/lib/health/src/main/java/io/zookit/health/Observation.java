@@ -1,8 +1,10 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Checks;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.WaitReason;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +26,14 @@ record Observation(
         MemberStatus report) {
     /** Returns the observation of a member that has responded. */
     static Observation of(Endpoint address, MemberStatus report, @Nullable String detail) {
-        MemberState state = Objects.requireNonNullElse(report.get(Field.STATE), MemberState.UNKNOWN);
-        return new Observation(report.get(Field.ID), address, state, detail, CertificateFault.NONE, report);
+        MemberState state = Objects.requireNonNullElse(report.state(), MemberState.UNKNOWN);
+        return new Observation(report.id(), address, state, detail, CertificateFault.NONE, report);
     }
 
     /** Returns the observation of a member that has not responded. */
     static Observation failed(@Nullable Endpoint address, MemberState state, String detail) {
-        MemberStatus empty = MemberStatus.builder().build();
-        return new Observation(null, address, state, MemberStatus.printable(detail), CertificateFault.NONE, empty);
+        MemberStatus empty = MemberStatus.empty();
+        return new Observation(null, address, state, MemberStatusCodec.printable(detail), CertificateFault.NONE, empty);
     }
 
     /** Returns the observation of a member whose probe has failed. */
@@ -54,26 +56,41 @@ record Observation(
     }
 
     Observation withWrite(WriteCheck.Result result) {
-        return result == WriteCheck.Result.NOT_CHECKED || !serves() ? this : with(Field.WRITE, result);
+        return result == WriteCheck.Result.NOT_CHECKED || !serves()
+                ? this
+                : with(report.checks().with(result));
     }
 
-    <T> Observation with(Field<T> field, T value) {
-        MemberStatus changed = report.toBuilder().set(field, value).build();
-        return new Observation(id, address, state, detail, certificateFault, changed);
+    Observation with(JoinFailure cause) {
+        return with(report.checks().with(cause));
+    }
+
+    Observation with(Note note) {
+        return with(report.checks().with(note));
+    }
+
+    private Observation with(Checks checks) {
+        return new Observation(id, address, state, detail, certificateFault, report.with(checks));
+    }
+
+    /** Returns this observation of a server that is not the member with its id. */
+    Observation asDuplicate() {
+        MemberStatus named = report.withIdentity(id, report.config(), report.details());
+        return new Observation(null, address, state, detail, certificateFault, named).with(JoinFailure.DUPLICATE_ID);
     }
 
     boolean awaitsOperator() {
-        return report.has(Field.WAIT_REASON) && !report.waitsFor(WaitReason.ELECTING, WaitReason.SYNCHRONIZING);
+        return report.waiting() != null && !report.waitsFor(WaitReason.ELECTING, WaitReason.SYNCHRONIZING);
     }
 
     /** Returns false if this server reports another leader. */
     boolean mayFollow(Observation leader) {
-        Long named = report.get(Field.LEADER);
+        Long named = report.details().leader();
         return named == null || named.equals(leader.id);
     }
 
     boolean responded() {
-        return report.has(Field.STATE);
+        return report.responded();
     }
 
     boolean serves() {
@@ -81,7 +98,7 @@ record Observation(
     }
 
     boolean hasRole(Role role) {
-        return serves() && report.is(Field.ROLE, role);
+        return serves() && report.role() == role;
     }
 
     /** Returns whether the member rejected the probe for a reason that other clients may not share. */
@@ -91,6 +108,7 @@ record Observation(
 
     // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
     @Override
+    @SuppressWarnings("ReferenceEquality") // Each response is an observation of its own.
     public boolean equals(@Nullable Object other) {
         return other instanceof Observation that
                 && Objects.equals(id, that.id)
@@ -98,11 +116,11 @@ record Observation(
                 && state == that.state
                 && Objects.equals(detail, that.detail)
                 && certificateFault == that.certificateFault
-                && report.equals(that.report);
+                && report == that.report;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(id, address, state, detail, certificateFault, report);
+        return Objects.hash(id, address, state, detail, certificateFault);
     }
 }

@@ -18,7 +18,7 @@ public enum PasswordStatus {
 
     /** Returns the value that a member has reported, if any. */
     public static Optional<PasswordStatus> of(MemberStatus status) {
-        return Optional.ofNullable(status.get(MemberStatus.Field.SESSION_PASSWORDS));
+        return Optional.ofNullable(status.service().sessionPasswords());
     }
 
     @Override

@@ -1,19 +1,19 @@
 package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Conditions;
+import io.zookit.health.MemberStatus.Revocations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the members whose own certificate is revoked, and those that accept a certificate which another member treats as revoked. */
 final class RevocationFindings {
-    /** What one port of a member reports. */
-    private record Revocations(Member member, long count, String fingerprint) {}
-
     private RevocationFindings() {}
 
     static List<String> of(List<Member> members) {
@@ -25,37 +25,35 @@ final class RevocationFindings {
                         + " Install a new key and certificate, or stop it."));
         // The two ports usually share their file, so a member is named once.
         Set<String> named = new HashSet<>();
-        for (Field<String> port : List.of(Field.CLIENT_REVOCATIONS, Field.QUORUM_REVOCATIONS)) {
-            List<Revocations> all = members.stream()
-                    .flatMap(member -> revocations(member, port))
-                    .sorted(Comparator.comparingLong(Revocations::count).reversed())
-                    .toList();
-            for (Revocations own : all) {
-                // A different set that is at least as large has an element that this one lacks.
-                all.stream()
-                        .filter(other -> other.count >= own.count && !other.fingerprint.equals(own.fingerprint))
-                        .findFirst()
-                        .filter(other -> named.add(name(own.member)))
-                        .ifPresent(other -> found.add(lacking(own, other, port)));
-            }
-        }
+        compare(members, Conditions::clientRevocations, "client port", named, found);
+        compare(members, Conditions::quorumRevocations, "quorum ports", named, found);
         return found;
     }
 
-    private static Stream<Revocations> revocations(Member member, Field<String> port) {
-        String text = String.valueOf(member.report().text(port));
-        int comma = text.indexOf(',');
-        return text.matches("[0-9]{1,18},.+")
-                ? Stream.of(new Revocations(member, Long.parseLong(text, 0, comma, 10), text.substring(comma + 1)))
-                : Stream.empty();
-    }
-
-    private static String lacking(Revocations own, Revocations other, Field<String> port) {
-        return name(own.member) + " lacks a revocation that "
-                + (other.member.id() == null ? other.member.name() : "server " + other.member.id())
-                + " has (revoked certificates: " + own.count + " and " + other.count
-                + "). Install the current revocation list (.crl) beside the trust store of every member's "
-                + (port == Field.CLIENT_REVOCATIONS ? "client port." : "quorum ports.");
+    private static void compare(
+            List<Member> members,
+            Function<Conditions, @Nullable Revocations> ofPort,
+            String port,
+            Set<String> named,
+            List<String> found) {
+        record Reported(Member member, long count, String fingerprint) {}
+        List<Reported> all = members.stream()
+                .flatMap(
+                        member -> Stream.ofNullable(ofPort.apply(member.report().conditions()))
+                                .map(own -> new Reported(member, own.count(), own.fingerprint())))
+                .sorted(Comparator.comparingLong(Reported::count).reversed())
+                .toList();
+        for (Reported own : all) {
+            // A different set that is at least as large has an element that this one lacks.
+            all.stream()
+                    .filter(other -> other.count >= own.count && !other.fingerprint.equals(own.fingerprint))
+                    .findFirst()
+                    .filter(other -> named.add(name(own.member)))
+                    .ifPresent(other -> found.add(name(own.member) + " lacks a revocation that " + other.member.name()
+                            + " has (revoked certificates: " + own.count + " and " + other.count
+                            + "). Install the current revocation list (.crl) beside the trust store of every member's "
+                            + port + "."));
+        }
     }
 
     private static String name(Member member) {

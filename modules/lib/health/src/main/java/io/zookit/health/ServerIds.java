@@ -1,6 +1,6 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class ServerIds {
                 .thenComparing(seen -> !seen.responded())
                 .thenComparing(seen -> !seen.equals(leader))
                 .thenComparing(seen -> config != null && seen.report().hasOtherAddressThan(config))
-                .thenComparing(seen -> !seen.report().is(Field.LISTED_HOST))
+                .thenComparing(seen -> !seen.report().has(Note.LISTED_HOST))
                 .thenComparing(seen -> !seen.serves()));
         List<Observation> servers = new ArrayList<>();
         for (Observation seen : sorted) {
@@ -46,12 +46,7 @@ final class ServerIds {
         List<Observation> unique = new ArrayList<>();
         for (Observation seen : servers) {
             Long id = seen.id();
-            unique.add(
-                    id == null || ids.add(id)
-                            ? seen
-                            : seen.with(Field.ID, id)
-                                    .with(Field.WAIT_CAUSE, JoinFailure.DUPLICATE_ID)
-                                    .withId(null));
+            unique.add(id == null || ids.add(id) ? seen : seen.asDuplicate());
         }
         return unique;
     }
@@ -68,8 +63,8 @@ final class ServerIds {
         MemberStatus other = second.report();
         if (Objects.equals(first.address(), second.address())) {
             return false;
-        } else if (one.has(Field.INSTANCE) && other.has(Field.INSTANCE)) {
-            return !Objects.equals(one.get(Field.INSTANCE), other.get(Field.INSTANCE));
+        } else if (one.software().instance() != null && other.software().instance() != null) {
+            return !Objects.equals(one.software().instance(), other.software().instance());
         }
         // ZooKeeper and earlier releases report no instance, but one server cannot be in two of these states.
         return one.hasOtherLinesThan(other)
@@ -87,6 +82,6 @@ final class ServerIds {
             return seen;
         }
         List<String> hosts = network.resolve(listed.electionAddress().host());
-        return seen.with(Field.LISTED_HOST, !Collections.disjoint(hosts, network.resolve(address.host())));
+        return Collections.disjoint(hosts, network.resolve(address.host())) ? seen : seen.with(Note.LISTED_HOST);
     }
 }

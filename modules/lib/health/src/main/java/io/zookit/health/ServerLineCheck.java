@@ -1,6 +1,7 @@
 package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.ServerLine;
@@ -36,8 +37,8 @@ final class ServerLineCheck {
             return List.of();
         }
         // A follower evidently reaches its leader.
-        own = withHostOf(reference, leader == null ? null : leader.get(MemberStatus.Field.ID), own);
-        if (member.report().is(MemberStatus.Field.HOST_ALIAS)) {
+        own = withHostOf(reference, leader == null ? null : leader.id(), own);
+        if (member.report().has(Note.HOST_ALIAS)) {
             own = withHostOf(reference, member.id(), own);
         }
         return MembershipDifferences.between(own.voterLines(), reference.voterLines());
@@ -89,7 +90,7 @@ final class ServerLineCheck {
         }
         try {
             network.connect(referenceLine.electionAddress());
-            return server.with(MemberStatus.Field.HOST_ALIAS, true);
+            return server.with(Note.HOST_ALIAS);
         } catch (ProbeException unreachable) {
             // The difference is then reported.
             return server;
@@ -103,7 +104,7 @@ final class ServerLineCheck {
                 && voter.serves()
                 && voter.report().verifiedConfig().isEmpty();
         // Apache ZooKeeper, which reports no epoch, returns its lines for conf.
-        String command = voter.report().has(MemberStatus.Field.EPOCH) ? MemberStatus.COMMAND : "conf";
+        String command = voter.report().epoch() != null ? MemberStatus.COMMAND : "conf";
         return isUnchecked
                 ? "its server.N entries were not checked; add " + command + " to its 4lw.commands.whitelist"
                 : null;

@@ -1,6 +1,5 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +48,7 @@ final class SplitBrain {
         return leader.config()
                         .filter(config -> config.faultTolerance(quorum(side)).isPresent())
                         .isPresent()
-                || (leader.is(Field.WRITE, WriteCheck.Result.COMPLETED)
+                || (leader.checks().write() == WriteCheck.Result.COMPLETED
                         && leaders.stream().anyMatch(other -> leader.hasOtherLinesThan(other.report())));
     }
 
@@ -59,8 +58,8 @@ final class SplitBrain {
         return side.stream()
                 .filter(seen -> seen.id() != null && !seen.hasRole(Role.OBSERVER))
                 .filter(seen -> seen.hasRole(Role.LEADER)
-                        || seen.report().has(Field.EPOCH)
-                        || seen.report().is(Field.WRITE, WriteCheck.Result.COMPLETED))
+                        || seen.report().epoch() != null
+                        || seen.report().checks().write() == WriteCheck.Result.COMPLETED)
                 .map(seen -> Objects.requireNonNull(seen.id()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }

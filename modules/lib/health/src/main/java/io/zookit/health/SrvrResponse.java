@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,13 +70,17 @@ public record SrvrResponse(String text) {
     }
 
     @Nullable
-    String znodes() {
-        return find("Node count: ([0-9]+)", text);
+    Long znodes() {
+        return number("Node count: ([0-9]{1,18})", text);
     }
 
-    @Nullable
-    String logStallMillis() {
-        return find("Log hangs for: ([0-9]+) ms", text);
+    long logStallMillis() {
+        return Objects.requireNonNullElse(number("Log hangs for: ([0-9]{1,18}) ms", text), 0L);
+    }
+
+    static @Nullable Long number(String line, String text) {
+        String digits = find(line, text);
+        return digits == null ? null : Long.valueOf(digits);
     }
 
     /** Returns the first group of the first line of a four-letter command's response that matches. */

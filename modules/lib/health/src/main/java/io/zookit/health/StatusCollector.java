@@ -1,6 +1,5 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
@@ -106,7 +105,7 @@ public final class StatusCollector {
      */
     public EnsembleStatus collect(Endpoint address, Supplier<MemberStatus> local) throws InterruptedException {
         MemberStatus own = local.get();
-        Long id = own.get(Field.ID);
+        Long id = own.id();
         Endpoint reachable = own.config()
                 .map(members -> id == null ? null : members.servers().get(id))
                 .map(line -> line.reachable(address))

@@ -2,7 +2,6 @@ package io.zookit.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +24,10 @@ class ConsoleUrlTest {
         ", 10.0.0.1:8080, , "
     })
     void aMemberHasAUrlOnlyIfItsHostIsKnown(String host, String http, String https, String expected) {
-        MemberStatus report = MemberStatus.builder()
-                .set(Field.CONSOLE_HTTP_ADDRESS, http)
-                .set(Field.CONSOLE_HTTPS_ADDRESS, https)
+        MemberStatus report = new MembResponse()
+                .set("state", "serving")
+                .set("console_http_address", http)
+                .set("console_https_address", https)
                 .build();
         ServerLine line =
                 host == null ? null : new ServerLine(1, List.of(new ServerLine.Address(host, 2888, 3888)), true, "");

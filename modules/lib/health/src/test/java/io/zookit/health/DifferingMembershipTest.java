@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.EnsembleStatus.Health;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The status of an ensemble whose third member disagrees with the leader about the membership. */
@@ -67,19 +66,19 @@ class DifferingMembershipTest {
 
     @Test
     void anotherNameForAMemberCountsOnlyIfItIsReachable() {
-        MemberStatus.Builder third =
+        MembResponse third =
                 zookit(3, "follower", THREE.replace("=a:", "=public:").replace("=c:", "=private:"));
         assertEquals(0, status(zookit(1, "leader", THREE), third).faultTolerance());
         assertEquals(
                 1,
-                status(zookit(1, "leader", THREE), third.set(Field.HOST_ALIAS, true))
+                status(seen(zookit(1, "leader", THREE)), seen(third).with(Note.HOST_ALIAS))
                         .faultTolerance());
     }
 
     @Test
     void theZnodeOfAnApacheMemberIsNotTrusted() {
         EnsembleStatus status =
-                status(apache(1, "leader", FIVE).set(Field.UNVERIFIED_LINES, true), zookit(3, "follower", THREE));
+                status(seen(apache(1, "leader", FIVE)).with(Note.UNVERIFIED_LINES), seen(zookit(3, "follower", THREE)));
         assertEquals(1, status.faultTolerance());
         assertTrue(status.member(1).orElseThrow().detail().contains("not checked; add conf"));
     }
@@ -87,7 +86,7 @@ class DifferingMembershipTest {
     @Test
     void anIgnoredEditIsReportedWithoutLoweringTheFaultTolerance() {
         EnsembleStatus status =
-                status(zookit(1, "leader", THREE), zookit(3, "follower", THREE).set(Field.UNAPPLIED_LINES, true));
+                status(zookit(1, "leader", THREE), zookit(3, "follower", THREE).set("alarms", "lines_not_applied"));
         assertEquals(Health.DEGRADED, status.health());
         assertEquals(1, status.faultTolerance());
         assertTrue(status.problems().get(0).contains("apply only if all members stop"));
@@ -106,23 +105,29 @@ class DifferingMembershipTest {
         assertEquals(List.of(), growing.problems());
     }
 
-    private static MemberStatus.Builder apache(long id, String role, String lines) {
-        return MemberStatus.builder()
-                .set(Field.ID, id)
-                .set(Field.STATE, MemberState.SERVING)
-                .setText(Field.ROLE, role)
-                .set(Field.ZXID, 0x100000002L)
+    private static MembResponse apache(long id, String role, String lines) {
+        return new MembResponse()
+                .set("id", id)
+                .set("state", MemberState.SERVING)
+                .set("role", role)
+                .set("zxid", 0x100000002L)
                 .config(lines);
     }
 
-    private static MemberStatus.Builder zookit(long id, String role, String lines) {
-        return apache(id, role, lines).set(Field.EPOCH, 1);
+    private static MembResponse zookit(long id, String role, String lines) {
+        return apache(id, role, lines).set("epoch", 1);
     }
 
-    private static EnsembleStatus status(MemberStatus.Builder leader, MemberStatus.Builder third) {
-        List<Observation> all = Stream.of(leader, zookit(2, "follower", THREE), third)
-                .map(report -> Observation.of(new Endpoint("zk", 2181), report.build(), null))
-                .toList();
+    private static EnsembleStatus status(MembResponse leader, MembResponse third) {
+        return status(seen(leader), seen(third));
+    }
+
+    private static Observation seen(MembResponse report) {
+        return Observation.of(new Endpoint("zk", 2181), report.build(), null);
+    }
+
+    private static EnsembleStatus status(Observation leader, Observation third) {
+        List<Observation> all = List.of(leader, seen(zookit(2, "follower", THREE)), third);
         return new Assessment(ServerLineCheck.reference(all.get(0), all).orElseThrow(), all, null).status(0);
     }
 }

@@ -2,7 +2,6 @@ package io.zookit.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,9 @@ class ElectionMergeTest {
     }
 
     private static Observation member(Election... elections) {
-        MemberStatus report = MemberStatus.builder()
-                .set(Field.STATE, MemberState.SERVING)
-                .set(Field.ID, elections[0].member())
+        MemberStatus report = new MembResponse()
+                .set("state", "serving")
+                .set("id", elections[0].member())
                 .elections(List.of(elections))
                 .build();
         return Observation.of(new Endpoint("zk" + elections[0].member(), 2181), report, null);

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.health.MemberStatus.Field;
-import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +16,7 @@ class PlannedChangeTest {
     @Test
     void aDrainedMemberIsNotDependable() {
         Observation drained = Observation.of(
-                ADDRESS, serving(3, "follower").set(Field.DRAINING, true).build(), null);
+                ADDRESS, serving(3, "follower").set("draining", true).build(), null);
         assertEquals(Set.of(1L, 2L), status(serving(1, "leader"), drained).dependable());
     }
 
@@ -37,20 +35,20 @@ class PlannedChangeTest {
                 .withId(3L);
     }
 
-    private static MemberStatus.Builder leader(boolean thirdIsConnected, Long certificateSeconds) {
+    private static MembResponse leader(boolean thirdIsConnected, Long certificateSeconds) {
         return serving(1, "leader")
-                .peer(3, PeerField.CONNECTED, thirdIsConnected)
-                .set(Field.QUORUM_CERTIFICATE_SECONDS, certificateSeconds);
+                .peer(3, "connected", thirdIsConnected)
+                .set("quorum_certificate_seconds", certificateSeconds);
     }
 
-    private static MemberStatus.Builder serving(long id, String role) {
-        return MemberStatus.builder()
-                .set(Field.ID, id)
-                .set(Field.STATE, MemberState.SERVING)
-                .setText(Field.ROLE, role);
+    private static MembResponse serving(long id, String role) {
+        return new MembResponse()
+                .set("id", id)
+                .set("state", MemberState.SERVING)
+                .set("role", role);
     }
 
-    private static EnsembleStatus status(MemberStatus.Builder leader, Observation third) {
+    private static EnsembleStatus status(MembResponse leader, Observation third) {
         EnsembleConfig config = EnsembleConfig.parse("server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888")
                 .orElseThrow();
         List<Observation> all = List.of(

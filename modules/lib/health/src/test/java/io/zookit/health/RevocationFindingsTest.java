@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.EnsembleStatus.Health;
-import io.zookit.health.MemberStatus.Field;
-import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,14 +44,14 @@ class RevocationFindingsTest {
     private static Observation serving(long id, long leader, String revocations) {
         return Observation.of(
                 ADDRESS,
-                MemberStatus.builder()
-                        .set(Field.ID, id)
-                        .set(Field.STATE, MemberState.SERVING)
-                        .setText(Field.ROLE, id == leader ? "leader" : "follower")
-                        .set(Field.LEADER, leader)
-                        .peer(3, PeerField.CONNECTED, true)
-                        .set(Field.CLIENT_REVOCATIONS, revocations)
-                        .set(Field.QUORUM_REVOCATIONS, revocations)
+                new MembResponse()
+                        .set("id", id)
+                        .set("state", MemberState.SERVING)
+                        .set("role", id == leader ? "leader" : "follower")
+                        .set("leader", leader)
+                        .peer(3, "connected", true)
+                        .set("client_revocations", revocations)
+                        .set("quorum_revocations", revocations)
                         .build(),
                 null);
     }

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
-import io.zookit.health.MemberStatus.PeerField;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.health.ProbeException.Kind;
 import io.zookit.wire.Endpoint;
@@ -79,25 +77,25 @@ class StatusCollectorTest {
         }
     }
 
-    private static MemberStatus.Builder leaderless(long id) {
-        return MemberStatus.builder()
-                .set(Field.ID, id)
-                .set(Field.STATE, MemberState.LEADERLESS)
-                .set(Field.ZXID, ZXID)
+    private static MembResponse leaderless(long id) {
+        return new MembResponse()
+                .set("id", id)
+                .set("state", MemberState.LEADERLESS)
+                .set("zxid", ZXID)
                 .config(CLASSIC);
     }
 
-    private static MemberStatus.Builder serving(long id, String role) {
+    private static MembResponse serving(long id, String role) {
         return leaderless(id)
-                .set(Field.STATE, MemberState.SERVING)
-                .setText(Field.ROLE, role)
-                .set(Field.EPOCH, 5);
+                .set("state", MemberState.SERVING)
+                .set("role", role)
+                .set("epoch", 5);
     }
 
     /** Puts a server with the given status at an address, replacing any server that is there. */
-    private void addZookit(String address, MemberStatus.Builder builder) {
+    private void addZookit(String address, MembResponse builder) {
         MemberStatus status = builder.build();
-        String srvr = !status.has(Field.ROLE) ? NOT_SERVING : "Zookeeper version: 3.9.6-zookit-1, built on\n";
+        String srvr = status.role() == null ? NOT_SERVING : "Zookeeper version: 3.9.6-zookit-1, built on\n";
         network.servers.put(address, command -> command.equals("srvr") ? srvr : status.format());
     }
 
@@ -121,7 +119,7 @@ class StatusCollectorTest {
     @Test
     void anUndersizedVoterIsReportedAndDoesNotCountTowardTheFaultTolerance() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk2:2181", serving(2, "leader").peer(3, MemberStatus.PeerField.UNDERSIZED, true));
+        addZookit("zk2:2181", serving(2, "leader").peer(3, "undersized", true));
         EnsembleStatus status = collect("zk1:2181");
         assertEquals(EnsembleStatus.Health.DEGRADED, status.health());
         assertEquals(0, status.faultTolerance());
@@ -136,12 +134,10 @@ class StatusCollectorTest {
         addHealthyEnsemble();
         addZookit(
                 "zk1:2181",
-                serving(1, "follower")
-                        .set(Field.CERTIFICATE_SECONDS, 3 * 86_400)
-                        .set(Field.RENEWAL_SECONDS, -1));
+                serving(1, "follower").set("certificate_seconds", 3 * 86_400).set("renewal_seconds", -1));
         assertProblems(collect("zk1"), "Server 1 has a certificate that expires in 3 days.");
         assertEquals(1, collect("zk1").faultTolerance());
-        addZookit("zk1:2181", serving(1, "follower").set(Field.QUORUM_CERTIFICATE_SECONDS, -1));
+        addZookit("zk1:2181", serving(1, "follower").set("quorum_certificate_seconds", -1));
         assertEquals(Health.DEGRADED, collect("zk1").health());
         assertEquals(0, collect("zk1").faultTolerance());
     }
@@ -149,12 +145,12 @@ class StatusCollectorTest {
     @Test
     void onlyARejectedCertificateInUseLowersTheFaultTolerance() throws InterruptedException {
         addHealthyEnsemble();
-        MemberStatus.Builder member =
-                serving(1, "follower").set(Field.CERTIFICATE_PROBLEM, true).set(Field.PLUGIN_WARNINGS, "the cause");
+        MembResponse member =
+                serving(1, "follower").set("alarms", "certificate_problem").set("plugin_warnings", "the cause");
         addZookit("zk1:2181", member);
         assertProblems(collect("zk1"), "Server 1 has a certificate problem: the cause.");
         assertEquals(1, collect("zk1").faultTolerance());
-        addZookit("zk1:2181", member.set(Field.QUORUM_CERTIFICATE_REJECTED, true));
+        addZookit("zk1:2181", member.set("alarms", "certificate_problem,quorum_certificate_rejected"));
         assertEquals(0, collect("zk1").faultTolerance());
         assertTrue(collect("zk1").electionLosesMember());
     }
@@ -172,32 +168,32 @@ class StatusCollectorTest {
     @Test
     void slowLogsDegradeAndAStalledQuorumIsUnavailable() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", serving(1, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
-        addZookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 3_000));
+        addZookit("zk1:2181", serving(1, "follower").set("log_stall_millis", 60_000));
+        addZookit("zk3:2181", serving(3, "follower").set("log_stall_millis", 3_000));
         assertEquals(Health.DEGRADED, collect("zk1").health());
-        addZookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
+        addZookit("zk3:2181", serving(3, "follower").set("log_stall_millis", 60_000));
         assertEquals(Health.UNAVAILABLE, collect("zk1").health());
     }
 
     @Test
     void silentFollowersThatTheLeaderIsConnectedToAreOnlySlow() throws InterruptedException {
         network.unreachableHosts.addAll(List.of("zk1", "zk3"));
-        addZookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, true));
+        addZookit("zk2:2181", serving(2, "leader").peer(1, "connected", true));
         assertEquals(Health.DEGRADED, collect("zk2").health());
         assertEquals(0, collect("zk2").faultTolerance());
-        addZookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, false));
+        addZookit("zk2:2181", serving(2, "leader").peer(1, "connected", false));
         assertEquals(Health.UNAVAILABLE, collect("zk2").health());
     }
 
     @Test
     void theLeaderHasDivergedOnlyIfAMajorityAgreesAgainstIt() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, Digest.MISMATCH));
-        addZookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, Digest.MISMATCH));
+        addZookit("zk1:2181", serving(1, "follower").set("digest", Digest.MISMATCH));
+        addZookit("zk3:2181", serving(3, "follower").set("digest", Digest.MISMATCH));
         assertEquals(List.of(true, false, true), divergedFlags(collect("zk1")));
         addZookit(
                 "zk2:2181",
-                serving(2, "leader").peer(1, PeerField.DIGEST_MAJORITY, true).peer(3, PeerField.DIGEST_MAJORITY, true));
+                serving(2, "leader").peer(1, "digest_majority", true).peer(3, "digest_majority", true));
         assertEquals(List.of(false, true, false), divergedFlags(collect("zk1")));
     }
 
@@ -215,7 +211,7 @@ class StatusCollectorTest {
     @Test
     void aCloneAtAGivenAddressIsListedBesideTheMember() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("clone:2181", leaderless(3).setText(Field.WAIT_REASON, "cannot_join"));
+        addZookit("clone:2181", leaderless(3).set("wait_reason", "cannot_join"));
         EnsembleStatus status = collect("zk1,clone");
         assertEquals("1:serving 2:serving 3:serving null:leaderless", states(status));
         assertEquals(
@@ -225,10 +221,10 @@ class StatusCollectorTest {
 
     @Test
     void theWildcardInAMembersOwnLineDoesNotReplaceAGivenAddress() throws InterruptedException {
-        MemberStatus.Builder singleMember = MemberStatus.builder()
-                .set(Field.ID, 1)
-                .set(Field.STATE, MemberState.SERVING)
-                .set(Field.ROLE, Role.LEADER)
+        MembResponse singleMember = new MembResponse()
+                .set("id", 1)
+                .set("state", MemberState.SERVING)
+                .set("role", Role.LEADER)
                 .config("server.1=0.0.0.0:2888:3888");
         addZookit("zk2:2181", singleMember);
         addZookit("0.0.0.0:2181", singleMember);
@@ -256,7 +252,7 @@ class StatusCollectorTest {
     @Test
     void aGatewaysAddressIsReplacedWithTheMembersOwn() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("localhost:2180", serving(3, "follower").peer(3, PeerField.ADDRESS, "0.0.0.0:2181"));
+        addZookit("localhost:2180", serving(3, "follower").peer(3, "address", "0.0.0.0:2181"));
         EnsembleStatus status = collect("localhost:2180");
         assertEquals("1:serving 2:serving 3:serving", states(status));
         assertEquals(Endpoint.of("zk3"), addressOf(3, status));
@@ -273,9 +269,9 @@ class StatusCollectorTest {
         assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
         addZookit(
                 "zk2:2181",
-                MemberStatus.builder()
-                        .set(Field.ID, 2)
-                        .set(Field.STATE, MemberState.LEADERLESS)
+                new MembResponse()
+                        .set("id", 2)
+                        .set("state", MemberState.LEADERLESS)
                         .config("server.2=other:1:2"));
         assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
     }
@@ -289,7 +285,7 @@ class StatusCollectorTest {
         assertEquals(Endpoint.of("localhost"), addressOf(1, collect("localhost")));
 
         // A gateway can use this port if the member listens on one address only.
-        addZookit("localhost:2181", serving(1, "follower").peer(1, PeerField.ADDRESS, "zk1:2181"));
+        addZookit("localhost:2181", serving(1, "follower").peer(1, "address", "zk1:2181"));
         assertEquals(Endpoint.of("zk1"), addressOf(1, collect("localhost")));
     }
 
@@ -325,7 +321,7 @@ class StatusCollectorTest {
     void publishedAddressesFindMembersOnOtherPorts() throws InterruptedException {
         addZookit(
                 "zk1:2181",
-                serving(1, "leader").peer(2, PeerField.ADDRESS, "0.0.0.0:2182").peer(3, PeerField.ADDRESS, "zk3:2183"));
+                serving(1, "leader").peer(2, "address", "0.0.0.0:2182").peer(3, "address", "zk3:2183"));
         addZookit("zk2:2182", serving(2, "follower"));
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:down", states(status));
@@ -350,7 +346,7 @@ class StatusCollectorTest {
     @Test
     void aFrozenMemberIsUnreachableWhileTheLeaderStillCountsIt() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk2:2181", serving(2, "leader").peer(3, PeerField.CONNECTED, true));
+        addZookit("zk2:2181", serving(2, "leader").peer(3, "connected", true));
         network.servers.put("zk3:2181", command -> {
             throw new ProbeException(Kind.NO_RESPONSE, "no response");
         });
@@ -367,7 +363,7 @@ class StatusCollectorTest {
     @Test
     void aDeposedLeaderIsNotCounted() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", serving(1, "leader").set(Field.EPOCH, 4));
+        addZookit("zk1:2181", serving(1, "leader").set("epoch", 4));
         EnsembleStatus status = collect("zk1");
         assertEquals(2L, status.leader().orElseThrow().id());
         assertFalse(status.splitBrain());
@@ -405,9 +401,9 @@ class StatusCollectorTest {
 
     @Test
     void aMemberUsesTheLeadersViewOfTlsOnlyPeers() throws InterruptedException {
-        MemberStatus.Builder localStatus = serving(1, "follower").set(Field.LEADER, 2);
+        MembResponse localStatus = serving(1, "follower").set("leader", 2);
         for (long id = 2; id <= 3; id++) {
-            localStatus.peer(id, PeerField.SECURE_ADDRESS, "0.0.0.0:2281").peer(id, PeerField.CONNECTED, true);
+            localStatus.peer(id, "secure_address", "0.0.0.0:2281").peer(id, "connected", true);
         }
         network.servers.put("zk2:2281", command -> "");
         EnsembleStatus status = collector.collect(new Endpoint("0.0.0.0", 2281), localStatus::build);
@@ -424,7 +420,7 @@ class StatusCollectorTest {
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:leaderless", states(status));
         assertEquals(9, status.member(1).orElseThrow().lag());
-        assertEquals(3, status.member(1).orElseThrow().report().get(Field.CLIENTS));
+        assertEquals(3, status.member(1).orElseThrow().report().service().clients());
     }
 
     @Test
@@ -448,10 +444,9 @@ class StatusCollectorTest {
         addHealthyEnsemble();
         addZookit(
                 "zk1:2181",
-                serving(1, "follower").set(Field.DIGEST, Digest.MISMATCH).set(Field.DISK_HEADROOM_BYTES, 0));
+                serving(1, "follower").set("digest", Digest.MISMATCH).set("disk_headroom_bytes", 0));
         addZookit(
-                "zk3:2181",
-                serving(3, "follower").set(Field.HEAP_HEADROOM_BYTES, 9).set(Field.HEAP_LIMIT_BYTES, 100));
+                "zk3:2181", serving(3, "follower").set("heap_headroom_bytes", 9).set("heap_limit_bytes", 100));
         EnsembleStatus status = collect("zk1");
         assertEquals(Health.DEGRADED, status.health());
         assertProblems(
@@ -464,13 +459,13 @@ class StatusCollectorTest {
     @Test
     void theSummaryShowsWhenEveryDiskIsFull() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
-        addZookit("zk2:2181", serving(2, "leader").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit("zk1:2181", serving(1, "follower").set("disk_headroom_bytes", 0));
+        addZookit("zk2:2181", serving(2, "leader").set("disk_headroom_bytes", 0));
         assertEquals(
                 "3 of 3 voters are serving. The ensemble tolerates no further failure.",
                 collect("zk1").summary());
 
-        addZookit("zk3:2181", serving(3, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit("zk3:2181", serving(3, "follower").set("disk_headroom_bytes", 0));
         EnsembleStatus status = collect("zk1");
         assertEquals(Health.DEGRADED, status.health());
         assertEquals("Writes that add data are rejected: every serving member has a full disk.", status.summary());
@@ -488,48 +483,59 @@ class StatusCollectorTest {
     }
 
     /** Returns the report of a member that withholds its details. */
-    private static MemberStatus.Builder restricted(long id, String role) {
-        return MemberStatus.builder()
-                .set(Field.ID, id)
-                .set(Field.STATE, MemberState.SERVING)
-                .setText(Field.ROLE, role)
-                .set(Field.EPOCH, 5);
+    private static MembResponse restricted(long id, String role) {
+        return new MembResponse()
+                .set("id", id)
+                .set("state", MemberState.SERVING)
+                .set("role", role)
+                .set("epoch", 5);
     }
 
     @Test
     void withheldFiguresCauseTheSameFindings() throws InterruptedException {
         addHealthyEnsemble();
-        for (Field<Long> field : List.of(
-                Field.DISK_HEADROOM_BYTES,
-                Field.HEAP_HEADROOM_BYTES,
-                Field.CERTIFICATE_SECONDS,
-                Field.QUORUM_CERTIFICATE_SECONDS,
-                Field.RENEWAL_SECONDS)) {
+        for (String field : List.of(
+                "disk_headroom_bytes",
+                "heap_headroom_bytes",
+                "certificate_seconds",
+                "quorum_certificate_seconds",
+                "renewal_seconds")) {
             for (long value : List.of(0L, 1L, 1L << 40)) {
-                MemberStatus.Builder details =
-                        serving(3, "follower").set(Field.HEAP_LIMIT_BYTES, 100).set(field, value);
+                MembResponse details =
+                        serving(3, "follower").set("heap_limit_bytes", 100).set(field, value);
                 addZookit("zk3:2181", details);
                 EnsembleStatus open = collect("zk1");
-                addZookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+                addZookit("zk3:2181", withheld(details));
                 EnsembleStatus withheld = collect("zk1");
                 assertFalse(value == 0 && withheld.health() == Health.HEALTHY, withheld::toString);
                 assertEquals(open.problems(), withheld.problems());
                 assertEquals(open.faultTolerance(), withheld.faultTolerance());
-                assertNull(withheld.member(3).orElseThrow().report().text(field));
+                assertFalse(withheld.member(3).orElseThrow().report().format().contains(field));
             }
         }
     }
 
+    private static MembResponse withheld(MembResponse complete) {
+        MembResponse response = new MembResponse();
+        complete.build()
+                .withoutDetails()
+                .format()
+                .lines()
+                .map(line -> line.split("=", 2))
+                .forEach(parts -> response.set(parts[0], parts[1]));
+        return response;
+    }
+
     @Test
     void unknownValuesAreNotHealthy() throws InterruptedException {
-        addZookit("zk1:2181", restricted(1, "follower").set(Field.ALARMS, ""));
-        addZookit("zk2:2181", restricted(2, "leader").set(Field.ALARMS, ""));
+        addZookit("zk1:2181", restricted(1, "follower").set("alarms", ""));
+        addZookit("zk2:2181", restricted(2, "leader").set("alarms", ""));
         assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
 
         addHealthyEnsemble();
-        addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
+        addZookit("zk3:2181", restricted(3, "follower").set("alarms", "newer"));
         assertProblems(collect("zk1"), "Server 3 reports the alarm newer.");
-        addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));
+        addZookit("zk3:2181", restricted(3, "follower").set("alarms", "plugin_not_ready"));
         assertEquals(Health.DEGRADED, collect("zk1").health());
         assertProblems(collect("zk1"), "Server 3 fails a readiness check; see its /readyz.");
     }
@@ -537,7 +543,7 @@ class StatusCollectorTest {
     @Test
     void twoLeadersWithAQuorumEachAreASplitBrain() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", restricted(1, "leader").set(Field.EPOCH, 1005).config("server.1=zk1:2888:3888"));
+        addZookit("zk1:2181", restricted(1, "leader").set("epoch", 1005).config("server.1=zk1:2888:3888"));
         for (String servers : List.of("zk1,zk2,zk3", "zk1,zk2", "zk1,zk3", "zk2", "zk3")) {
             EnsembleStatus status = collect(servers);
             assertEquals(Health.UNAVAILABLE, status.health(), servers);
@@ -586,20 +592,18 @@ class StatusCollectorTest {
     @Test
     void settingsThatDifferAreAProblemEvenIfTheirNamesAreWithheld() throws InterruptedException {
         addHealthyEnsemble();
-        MemberStatus.Builder details = serving(3, "follower").set(Field.DIFFERING_SETTINGS, "skipACL (server 1)");
+        MembResponse details = serving(3, "follower").set("differing_settings", "skipACL (server 1)");
         addZookit("zk3:2181", details);
         assertProblems(collect("zk1"), "Server 3 differs from other members in skipACL (server 1).");
 
-        addZookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+        addZookit("zk3:2181", withheld(details));
         assertEquals(Health.DEGRADED, collect("zk1").health());
     }
 
     @Test
     void failingPurgeIsAProblemEvenIfTheDetailsAreWithheld() throws InterruptedException {
         addHealthyEnsemble();
-        MemberStatus details =
-                serving(3, "follower").set(Field.PURGE_FAILING, true).build();
-        addZookit("zk3:2181", restricted(3, "follower").conditions(details));
+        addZookit("zk3:2181", restricted(3, "follower").set("alarms", "purge_failing"));
         EnsembleStatus status = collect("zk1");
         assertEquals(Health.DEGRADED, status.health());
         assertTrue(status.problems().get(0).startsWith("Server 3 cannot purge"), status.problems()::toString);
@@ -609,7 +613,7 @@ class StatusCollectorTest {
     void withoutTheMembershipOnlyThreeAddressesShowAnOutage() throws InterruptedException {
         addZookit(
                 "zk1:2181",
-                restricted(1, null).set(Field.STATE, MemberState.LEADERLESS).set(Field.ALARMS, ""));
+                restricted(1, null).set("state", MemberState.LEADERLESS).set("alarms", ""));
         assertEquals(Health.UNKNOWN, collect("zk1").health());
         assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
         assertEquals(Health.UNAVAILABLE, collect("zk1,zk2,zk3").health());
@@ -620,7 +624,7 @@ class StatusCollectorTest {
 
     @Test
     void aLeaderWithoutTheMembershipIsNotMistakenForTheEnsemble() throws InterruptedException {
-        addZookit("zk1:2181", restricted(1, "leader").set(Field.ALARMS, ""));
+        addZookit("zk1:2181", restricted(1, "leader").set("alarms", ""));
         EnsembleStatus status =
                 collector.collect(Endpoint.parseAll("zk1"), (server, id) -> WriteCheck.Result.TIMED_OUT);
         assertEquals(Health.UNKNOWN, status.health());
@@ -629,9 +633,9 @@ class StatusCollectorTest {
 
     @Test
     void aLeaderlessMemberReportsNoOutageWhileItsTlsOnlyPeersMayServe() throws InterruptedException {
-        MemberStatus.Builder localStatus = leaderless(1);
+        MembResponse localStatus = leaderless(1);
         for (long id = 2; id <= 3; id++) {
-            localStatus.peer(id, PeerField.SECURE_ADDRESS, "0.0.0.0:2281");
+            localStatus.peer(id, "secure_address", "0.0.0.0:2281");
             network.servers.put("zk" + id + ":2281", command -> "");
         }
         Endpoint address = new Endpoint("0.0.0.0", 2281);
@@ -646,9 +650,9 @@ class StatusCollectorTest {
     @Test
     void aChangeReliesOnUnreliableVotersOnlyIfTheQuorumAlreadyDoes() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk2:2181", serving(2, "leader").peer(3, PeerField.UNDERSIZED, true));
+        addZookit("zk2:2181", serving(2, "leader").peer(3, "undersized", true));
         assertEquals(Set.of(1L, 2L), collect("zk1").dependable());
-        addZookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit("zk1:2181", serving(1, "follower").set("disk_headroom_bytes", 0));
         assertEquals(Set.of(1L, 2L, 3L), collect("zk1").dependable());
     }
 

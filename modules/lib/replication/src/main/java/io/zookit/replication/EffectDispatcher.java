@@ -11,6 +11,7 @@ import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
@@ -91,7 +92,8 @@ final class EffectDispatcher implements ZabEffects {
     void reportWait(ZabNode waiting) {
         Wait wait = waiting.pollWait(electionCause).orElse(null);
         if (wait != null) {
-            replica.handle(new ReplicaEvent.Waiting(wait.reason().code(), wait.detail(), wait.logDetail()));
+            replica.handle(new ReplicaEvent.Waiting(
+                    wait.reason().code(), wait.detail(), wait.logDetail(), JoinFailure.code(wait.joinFailure())));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zookit.tls;
 
 import io.zookit.spi.PluginContext;
+import io.zookit.spi.StatusFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
  * Identifies the certificates that a port treats as revoked, so that {@code status} can compare the members.
  *
  * @param count their number
- * @param fingerprint a hash of them, which a {@code double} holds exactly
+ * @param fingerprint a hash of them. It has 48 bits, like that of earlier releases
  */
 public record RevocationSummary(long count, long fingerprint) {
     private static final long FINGERPRINT_MASK = (1L << 48) - 1;
@@ -25,17 +26,10 @@ public record RevocationSummary(long count, long fingerprint) {
                                 & FINGERPRINT_MASK));
     }
 
-    /**
-     * Passes the summary of a port to the server, which does not export these values as metrics.
-     *
-     * @param port {@code client} or {@code quorum}
-     */
-    public static void register(PluginContext context, String port, Supplier<Optional<RevocationSummary>> summary) {
-        context.measure(
-                port + "_revocations",
-                () -> summary.get().map(each -> (double) each.count).orElse(Double.NaN));
-        context.measure(
-                port + "_revocations_fingerprint",
-                () -> summary.get().map(each -> (double) each.fingerprint).orElse(Double.NaN));
+    /** Adds the summary of a port to the server's status. */
+    public static void register(
+            PluginContext context, StatusFact.Port port, Supplier<Optional<RevocationSummary>> summary) {
+        context.statusFact(
+                () -> summary.get().map(each -> new StatusFact.Revocations(port, each.count, each.fingerprint)));
     }
 }

@@ -54,6 +54,6 @@ public enum WaitReason {
 
     /** Returns a wait for this reason, with a phrase that names the servers or values concerned. */
     public Wait with(String detail) {
-        return new Wait(this, detail, "");
+        return new Wait(this, detail, "", null);
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.zab;
 
 import io.zookit.model.Check;
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.VotingState;
@@ -20,6 +21,7 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the current role, and makes every transition. No other class creates a role. */
 final class Roles implements Transitions {
@@ -37,6 +39,7 @@ final class Roles implements Transitions {
     private long lastLeaderLink;
     private boolean established;
     private boolean serving;
+    private @Nullable JoinFailure linkFailure;
 
     Roles(
             ZabSettings settings,
@@ -143,7 +146,20 @@ final class Roles implements Transitions {
     }
 
     @Override
+    public void leaderLinkFailed(JoinFailure failure, String reason) {
+        startElection(reason);
+        linkFailure = failure;
+    }
+
+    /** Returns the failure of the connection to the leader that has caused the current election, if any. */
+    @Nullable
+    JoinFailure linkFailure() {
+        return linkFailure;
+    }
+
+    @Override
     public void startElection(String reason) {
+        linkFailure = null;
         effects.electionStarted(reason);
         retries.attemptEnded(established);
         if (role.isDeposedByPause()) {

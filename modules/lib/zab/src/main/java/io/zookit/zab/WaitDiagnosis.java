@@ -1,5 +1,6 @@
 package io.zookit.zab;
 
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
@@ -20,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Determines the {@link WaitReason} of a server that does not serve. It only observes, and has no influence on the protocol. */
 final class WaitDiagnosis {
@@ -71,7 +73,7 @@ final class WaitDiagnosis {
     }
 
     /** See {@link ZabNode#pollWait}. */
-    Optional<Wait> poll(Phase current, String electionCause) {
+    Optional<Wait> poll(Phase current, String electionCause, @Nullable JoinFailure linkFailure) {
         long now = clock.nowMillis();
         // Account for the time since the last poll. A return to ELECTION from a later phase is a failed attempt.
         if (phase == Phase.BROADCAST) {
@@ -94,7 +96,9 @@ final class WaitDiagnosis {
         }
         nextDiagnosisMillis = now + INTERVAL_MILLIS;
         lastVotes.values().removeIf(last -> electionMillis - last.electionMillis() >= GRACE_MILLIS);
-        return Optional.of(diagnose(attemptFailed ? electionCause : ""));
+        Wait wait = diagnose(attemptFailed ? electionCause : "");
+        return Optional.of(
+                attemptFailed && wait.reason() == WaitReason.CANNOT_JOIN ? wait.withJoinFailure(linkFailure) : wait);
     }
 
     /** Returns why this server is not serving. The first reason that applies is the one whose remedy must come first. */

@@ -496,7 +496,7 @@ public final class ZabNode {
      * @param electionCause the argument of the last {@link ZabEffects#electionStarted}
      */
     public Optional<Wait> pollWait(String electionCause) {
-        return isRunning() ? diagnosis.poll(phase(), electionCause) : Optional.empty();
+        return isRunning() ? diagnosis.poll(phase(), electionCause, roles.linkFailure()) : Optional.empty();
     }
 
     /** Returns the counts of the followers and observers that are connected to this server. */

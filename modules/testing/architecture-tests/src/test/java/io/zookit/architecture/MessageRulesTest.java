@@ -27,7 +27,7 @@ class MessageRulesTest {
             "tls.HandshakeFailure",
             "tls.Stores",
             // The text comes from another process, which may be ZooKeeper or an earlier release.
-            "health.JoinFailure",
+            "health.MemberStatusCodec",
             "health.QueryException",
             "health.SrvrResponse",
             "cli.rollout.CheckResult",

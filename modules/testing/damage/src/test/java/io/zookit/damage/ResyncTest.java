@@ -58,7 +58,7 @@ class ResyncTest {
     }
 
     private static long epoch(Server server) {
-        return MemberStatus.parse(server.command("memb")).orElseThrow().get(MemberStatus.Field.EPOCH);
+        return MemberStatus.parse(server.command("memb")).orElseThrow().epoch();
     }
 
     private static MemberRecord values(Server server) {

@@ -132,12 +132,12 @@ final class Server extends LocalServer {
     }
 
     long zxid() {
-        return MemberStatus.parse(command("memb")).orElseThrow().get(MemberStatus.Field.ZXID);
+        return MemberStatus.parse(command("memb")).orElseThrow().data().zxid();
     }
 
     /** Returns whether the server serves at least so many znodes besides the built-in ones. */
     boolean servesZnodes(int count) {
-        Long znodes = MemberStatus.parse(command("memb")).orElseThrow().get(MemberStatus.Field.ZNODES);
+        Long znodes = MemberStatus.parse(command("memb")).orElseThrow().data().znodes();
         return role() != Role.LOOKING && znodes != null && znodes >= count + BUILT_IN_ZNODES;
     }
 

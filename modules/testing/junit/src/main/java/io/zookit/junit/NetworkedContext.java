@@ -5,6 +5,7 @@ import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
+import io.zookit.spi.StatusFact;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -32,6 +33,11 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     @Override
     public ThreadFactory threads(String role) {
         return context.threads(role);
+    }
+
+    @Override
+    public void statusFact(Supplier<Optional<StatusFact>> source) {
+        context.statusFact(source);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.zookit.gateway;
 
 import io.zookit.health.AddressPolicy;
+import io.zookit.health.Alarm;
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
 import io.zookit.health.MembershipLookup;
 import io.zookit.health.SocketNetwork;
 import io.zookit.health.StatusCollector;
@@ -100,9 +100,9 @@ final class MemberMonitor {
         }
         // A member with a plugin that is not ready is better than none: it may serve the clients that do not need it.
         boolean anyReady = usable.stream()
-                .anyMatch(member -> acceptsSessions(member) && !member.report().hasUnreadyPlugin());
+                .anyMatch(member -> acceptsSessions(member) && !member.report().raises(Alarm.PLUGIN_NOT_READY));
         List<Report> reports = usable.stream()
-                .map(member -> report(member, anyReady && member.report().hasUnreadyPlugin()))
+                .map(member -> report(member, anyReady && member.report().raises(Alarm.PLUGIN_NOT_READY)))
                 .toList();
         outage = reports.stream().noneMatch(Report::serving);
         listener.accept(reports);
@@ -119,7 +119,7 @@ final class MemberMonitor {
     }
 
     private static boolean isIdentified(EnsembleStatus.Member member) {
-        return member.id() != null || member.report().has(MemberStatus.Field.STATE);
+        return member.id() != null || member.report().responded();
     }
 
     static boolean acceptsSessions(EnsembleStatus.Member member) {
@@ -129,7 +129,7 @@ final class MemberMonitor {
     private Report report(EnsembleStatus.Member member, boolean avoided) {
         Endpoint endpoint = Objects.requireNonNull(member.address());
         boolean serving = acceptsSessions(member) && !avoided;
-        boolean plain = serving && !member.report().is(MemberStatus.Field.RELAY);
+        boolean plain = serving && !member.report().software().relay();
         String text = (member.draining() ? "draining" : member.state().text())
                 + (member.detail() == null ? "" : " (" + member.detail() + ")");
         if (avoided) {
@@ -141,7 +141,7 @@ final class MemberMonitor {
         }
         // If the name followed the member behind a load balancer, each query would seem to remove a member.
         String name = collector.isShared(endpoint) && !options.discovery() ? endpoint.toString() : member.name();
-        Long diskBytes = member.report().get(MemberStatus.Field.DISK_HEADROOM_BYTES);
+        Long diskBytes = member.report().details().diskHeadroomBytes();
         boolean diskFull = diskBytes != null && diskBytes <= 0;
         return new Report(name, servers.listed(endpoint), network.address(endpoint), serving, plain, diskFull, text);
     }

@@ -22,7 +22,7 @@ class MemberMonitorTest {
                 true,
                 null,
                 false,
-                MemberStatus.builder().build());
+                MemberStatus.empty());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.zookit.consensus.zab;
 
 import io.zookit.sasl.SaslFailure;
 import io.zookit.spi.PluginContext;
+import io.zookit.spi.StatusFact;
 import io.zookit.tls.CertificateHealth;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.tls.HandshakeFailure;
@@ -64,7 +65,7 @@ final class PeerAuthenticator {
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
         if (tls != null) {
             CertificateHealth.register(context, () -> Optional.of(tls.health()));
-            RevocationSummary.register(context, "quorum", tls::revocations);
+            RevocationSummary.register(context, StatusFact.Port.QUORUM, tls::revocations);
             if (settings.dialsByTls()) {
                 context.measure("quorum_certificate_days_left", tls::certificateDays);
                 context.measure("quorum_certificate_rejected", () -> tls.isRejected() ? 1 : 0);

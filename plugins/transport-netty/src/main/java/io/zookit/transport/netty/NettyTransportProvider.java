@@ -2,6 +2,7 @@ package io.zookit.transport.netty;
 
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.spi.transport.TransportProvider;
@@ -52,7 +53,8 @@ public final class NettyTransportProvider implements TransportProvider {
         context.measure("unsuccessful_handshake", () -> transport.tlsMetric(Encryption::failedHandshakes));
         context.measure("tls_handshake_exceeded", () -> transport.tlsMetric(Encryption::rejectedHandshakes));
         CertificateHealth.register(context, () -> transport.tls().map(ServerTls::health));
-        RevocationSummary.register(context, "client", () -> transport.tls().flatMap(ServerTls::revocations));
+        RevocationSummary.register(
+                context, StatusFact.Port.CLIENT, () -> transport.tls().flatMap(ServerTls::revocations));
         context.readinessCheck(transport::readinessFailure);
         return transport;
     }

@@ -149,8 +149,9 @@ public sealed interface ReplicaEvent {
      * @param reason a reason from "Why a member waits" in the runbook, such as {@code no_quorum}. Any other counts as {@code electing}
      * @param detail the servers or values concerned, or an empty string. Unauthenticated clients can read it
      * @param logDetail a sentence that only the log shows, such as the addresses of those servers, or an empty string
+     * @param cause for {@code cannot_join}, the code {@code leader_unreachable} or {@code connection_closed}, or an empty string
      */
-    record Waiting(String reason, String detail, String logDetail) implements ReplicaEvent {}
+    record Waiting(String reason, String detail, String logDetail, String cause) implements ReplicaEvent {}
 
     /** This member keeps its damaged data, because nothing proves that the leader continues its history. The reason is for operators. */
     record RepairRefused(String reason) implements ReplicaEvent {}

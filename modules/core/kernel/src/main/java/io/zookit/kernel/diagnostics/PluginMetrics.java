@@ -2,18 +2,21 @@ package io.zookit.kernel.diagnostics;
 
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
+import io.zookit.spi.StatusFact;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The metric sources that plugins register while they are being created. Thread-safe. */
+/** The sources of metrics and status facts that plugins register while they are being created. Thread-safe. */
 public final class PluginMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(PluginMetrics.class);
     private static final String PREFIX = "plugin_";
@@ -21,6 +24,10 @@ public final class PluginMetrics {
     private final List<Measured> all = new CopyOnWriteArrayList<>();
 
     private final List<Published> published = new CopyOnWriteArrayList<>();
+
+    private final List<FactSource> factSources = new CopyOnWriteArrayList<>();
+
+    private record FactSource(PluginName plugin, Supplier<Optional<StatusFact>> fact) {}
 
     private record Measured(PluginName plugin, String metric, DoubleSupplier number) {
         /** Returns NaN if the source throws. */
@@ -62,6 +69,8 @@ public final class PluginMetrics {
         all.removeIf(each -> each.plugin().kind() == kind);
         published.addAll(next.published);
         all.addAll(next.all);
+        factSources.removeIf(each -> each.plugin().kind() == kind);
+        factSources.addAll(next.factSources);
     }
 
     /** Returns whether a plugin has defined a metric. */
@@ -87,6 +96,24 @@ public final class PluginMetrics {
         if (!metric.startsWith(PREFIX)) {
             all.add(new Measured(plugin, metric, number));
         }
+    }
+
+    /** Adds a source for a fact in the server's status. */
+    public void add(PluginName plugin, Supplier<Optional<StatusFact>> fact) {
+        factSources.add(new FactSource(plugin, fact));
+    }
+
+    /** Returns the current facts. A source that throws is skipped. */
+    public List<StatusFact> facts() {
+        List<StatusFact> facts = new ArrayList<>();
+        for (FactSource source : factSources) {
+            try {
+                source.fact().get().ifPresent(facts::add);
+            } catch (Throwable broken) {
+                LOG.debug("Omitting a status fact of {}: the plugin threw an exception", source.plugin(), broken);
+            }
+        }
+        return facts;
     }
 
     /** Returns the current values by metric name. A source that throws or returns NaN is skipped. */

@@ -1,6 +1,5 @@
 package io.zookit.monitoring.fourletter;
 
-import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
 import io.zookit.model.Id;
 import io.zookit.monitoring.admin.ResponseFields;
@@ -41,10 +40,8 @@ public final class FixedFacts implements ServerFacts {
 
     @Override
     public MemberStatus memberStatus(boolean trusted) {
-        return MemberStatus.builder()
-                .set(MemberStatus.Field.STATE, MemberState.SERVING)
-                .config(trusted ? "server.1=zk1:2888:3888" : "")
-                .build();
+        return MemberStatus.parse("state=serving\n" + (trusted ? "config.server.1=zk1:2888:3888" : ""))
+                .orElseThrow();
     }
 
     @Override

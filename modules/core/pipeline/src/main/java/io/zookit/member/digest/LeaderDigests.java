@@ -1,5 +1,6 @@
 package io.zookit.member.digest;
 
+import io.zookit.health.MemberStatus.Digest;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.snapshotting.DigestComparison;
@@ -16,8 +17,6 @@ import org.slf4j.LoggerFactory;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class LeaderDigests {
-
-    public static final String MISMATCH = "mismatch";
 
     private static final long DIFFERENCE_INTERVAL = 1024;
 
@@ -97,15 +96,15 @@ public final class LeaderDigests {
     }
 
     /**
-     * Returns {@code ok}, {@link #MISMATCH}, or {@code null} if that is unknown. The leader's digest is the reference, so the leader always
+     * Returns the result of the comparison, or {@code null} if it is unknown. The leader's digest is the reference, so the leader always
      * reports ok. If the leader itself has diverged, all followers report a mismatch.
      */
-    public @Nullable String status(boolean leads) {
+    public @Nullable Digest status(boolean leads) {
         if (!enabled) {
             return null;
         } else if (leads || comparison.isInStep()) {
-            return "ok";
+            return Digest.OK;
         }
-        return comparison.differs() ? MISMATCH : null;
+        return comparison.differs() ? Digest.MISMATCH : null;
     }
 }

@@ -1,16 +1,16 @@
 package io.zookit.member.peer;
 
-import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.PeerField;
+import io.zookit.health.MemberStatus.Peer;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberRole;
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.wire.Endpoint;
-import io.zookit.wire.MembershipRules;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,31 +74,20 @@ public final class StatusAttributes {
                 .equals(member.attributes().get(LED_EPOCH));
     }
 
-    /**
-     * Adds the members' client addresses to a status. While this server has a leader, also adds which member is the
-     * leader and which members are connected to it.
-     */
-    public static void describe(long self, List<MemberReport> reports, MemberRole role, MemberStatus.Builder status) {
-        String epoch = Long.toString(Zxid.epoch(role.epochZxid()));
-
+    /** Returns the members' client addresses and, while this server has a leader, whether they are connected to it. */
+    public static Map<Long, Peer> peers(List<MemberReport> reports, MemberRole role) {
+        Map<Long, Peer> peers = new TreeMap<>();
         for (MemberReport member : reports) {
-            if (member.id() == self) {
-                status.setText(
-                        MemberStatus.Field.UNAPPLIED_LINES,
-                        member.attributes().get(MembershipRules.UNAPPLIED_ATTRIBUTE));
-            }
-            status.peer(member.id(), PeerField.ADDRESS, member.attributes().get(PLAIN))
-                    .peer(
-                            member.id(),
-                            PeerField.SECURE_ADDRESS,
-                            member.attributes().get(SECURE));
             // A member has no attributes if the leader does not support member reports. Its state is then unknown.
-            if (role.serves() && !member.attributes().isEmpty()) {
-                status.set(
-                        MemberStatus.Field.LEADER,
-                        epoch.equals(member.attributes().get(LED_EPOCH)) ? member.id() : null);
-                status.peer(member.id(), PeerField.CONNECTED, member.connected());
-            }
+            Boolean connected = (role.serves() && !member.attributes().isEmpty()) ? member.connected() : null;
+            peers.put(member.id(), new Peer(connected, address(member, PLAIN), address(member, SECURE)));
         }
+        return peers;
+    }
+
+    private static @Nullable Endpoint address(MemberReport member, String attribute) {
+        return Optional.ofNullable(member.attributes().get(attribute))
+                .flatMap(Endpoint::parse)
+                .orElse(null);
     }
 }

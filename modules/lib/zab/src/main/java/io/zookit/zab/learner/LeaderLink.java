@@ -1,5 +1,6 @@
 package io.zookit.zab.learner;
 
+import io.zookit.wire.JoinFailure;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.QuorumMessage.TouchedSession;
 import io.zookit.wire.Wait;
@@ -99,7 +100,9 @@ public final class LeaderLink {
     void down() {
         if (up || tries == CONNECT_TRIES_MAX) {
             String peer = (upstream == leader ? "the leader" : "the observer master") + ", server " + upstream;
-            transitions.startElection(up ? "the connection to " + peer + Wait.CLOSED : peer + Wait.UNREACHABLE);
+            transitions.leaderLinkFailed(
+                    up ? JoinFailure.CONNECTION_CLOSED : JoinFailure.LEADER_UNREACHABLE,
+                    up ? "the connection to " + peer + Wait.CLOSED : peer + Wait.UNREACHABLE);
         } else {
             retryMillis = clock.nowMillis() + CONNECT_PAUSE_MILLIS;
         }

@@ -1,5 +1,6 @@
 package io.zookit.zab.role;
 
+import io.zookit.wire.JoinFailure;
 import io.zookit.zab.vote.ReceivedVote;
 
 /** The role changes that a role can request. Each takes effect before the method returns. A reason is a phrase for the log. */
@@ -21,6 +22,9 @@ public interface Transitions {
 
     /** Ends the current role and starts a new election. */
     void startElection(String reason);
+
+    /** Starts a new election because the connection to the leader has failed. */
+    void leaderLinkFailed(JoinFailure failure, String reason);
 
     /** Starts a new election in which the first vote is for the given server. */
     void startElectionFor(long leader, String reason);

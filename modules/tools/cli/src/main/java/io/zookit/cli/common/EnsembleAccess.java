@@ -5,6 +5,7 @@ import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.health.Alarm;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.MemberStatus;
 import io.zookit.health.MembershipLookup;
@@ -203,7 +204,7 @@ public final class EnsembleAccess {
         @Override
         public Optional<MemberStatus> relayed(long serverId) {
             return isSecure()
-                    ? readRelayed(serverId).filter(report -> report.is(MemberStatus.Field.CERTIFICATE_PROBLEM))
+                    ? readRelayed(serverId).filter(report -> report.raises(Alarm.CERTIFICATE_PROBLEM))
                     : Optional.empty();
         }
     }

@@ -10,7 +10,7 @@ import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.MemberStatus;
 import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Field;
+import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.WriteCheck;
 import io.zookit.model.Zxid;
 import io.zookit.wire.MembershipDifferences;
@@ -59,8 +59,8 @@ record ResyncTarget(
         Set<Long> agreeing = new HashSet<>(status.serving());
         status.members().stream()
                 .filter(member -> member.diverged()
-                        || !member.report().is(Field.DIGEST, Digest.OK)
-                        || !member.report().is(Field.WRITE, WriteCheck.Result.COMPLETED))
+                        || member.report().data().digest() != Digest.OK
+                        || member.report().checks().write() != WriteCheck.Result.COMPLETED)
                 .forEach(member -> agreeing.remove(member.id()));
         EnsembleConfig running = status.config();
         if (running == null || running.faultTolerance(agreeing).isEmpty()) {
@@ -72,10 +72,10 @@ record ResyncTarget(
         }
         Set<Long> confirmed = new HashSet<>(agreeing);
         status.members().stream()
-                .filter(member -> member.report().is(Field.UNCONFIRMED))
+                .filter(member -> member.report().data().unconfirmed())
                 .forEach(member -> confirmed.remove(member.id()));
         MemberStatus leader = status.leader().orElseThrow().report();
-        boolean isVerified = !leader.is(Field.UNVERIFIED_LINES);
+        boolean isVerified = !leader.has(Note.UNVERIFIED_LINES);
         long version = config.reconfigEnabled() && isVerified ? running.version() : 0;
         return new ResyncTarget(
                 config,
@@ -88,8 +88,8 @@ record ResyncTarget(
 
     /** Returns the leader's epoch. Apache ZooKeeper reports only a zxid, which on a leader is always of its own epoch. */
     private static long epochOf(MemberStatus leader) {
-        Long epoch = leader.get(Field.EPOCH);
-        Long zxid = leader.get(Field.ZXID);
+        Long epoch = leader.epoch();
+        Long zxid = leader.data().zxid();
         if (epoch != null) {
             return epoch;
         }
@@ -103,7 +103,7 @@ record ResyncTarget(
     private static String missingDigests(EnsembleStatus status) {
         Set<Long> ids = new TreeSet<>(status.serving());
         status.members().stream()
-                .filter(member -> member.id() != null && member.report().has(Field.DIGEST))
+                .filter(member -> member.id() != null && member.report().data().digest() != null)
                 .forEach(member -> ids.remove(member.id()));
         return ids.isEmpty()
                 ? ""

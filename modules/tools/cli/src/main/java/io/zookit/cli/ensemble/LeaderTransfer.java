@@ -7,7 +7,6 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Field;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
@@ -22,9 +21,10 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
                 .filter(member -> member.voter() && member.inQuorum() && !member.leads() && !member.draining())
                 .filter(member -> !member.diverged() && !hasNoWeight(status, member))
                 // Prefer a member that is known to support transfers.
-                .min(Comparator.comparing((Member member) -> !member.report().has(Field.DRAINING))
+                .min(Comparator.comparing(
+                                (Member member) -> member.report().service().draining() == null)
                         .thenComparing(member -> !status.isReliable(member))
-                        .thenComparing(member -> !member.report().has(Field.DIGEST))
+                        .thenComparing(member -> member.report().data().digest() == null)
                         .thenComparing(member -> Objects.requireNonNullElse(member.lag(), Long.MAX_VALUE)))
                 .map(Member::id);
     }
@@ -85,8 +85,7 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
     private static boolean hasNewLeader(EnsembleStatus status, Member old) {
         return status.leader()
                 .filter(now -> !Objects.equals(now.id(), old.id())
-                        || !Objects.equals(
-                                now.report().get(Field.EPOCH), old.report().get(Field.EPOCH)))
+                        || !Objects.equals(now.report().epoch(), old.report().epoch()))
                 .isPresent();
     }
 
@@ -100,7 +99,7 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
     private static Optional<String> failure(EnsembleStatus status, @Nullable Long oldLeader) {
         return Optional.ofNullable(oldLeader)
                 .flatMap(status::member)
-                .map(member -> member.report().text(Field.TRANSFER))
+                .map(member -> member.report().service().transfer())
                 .map(result -> switch (result) {
                     case "not_leader" -> "the leader changed in the meantime.";
                     case "target_unavailable" -> "it is not synchronized with the leader.";

@@ -7,7 +7,6 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Field;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -18,7 +17,7 @@ import java.util.function.Consumer;
 public record MemberDrain(EnsembleAccess ensemble, Duration timeout, Consumer<String> progress) {
     /** Returns whether a member has reported its own status, and can be drained. */
     public static boolean isSupported(Member member) {
-        return member.report().has(Field.DRAINING);
+        return member.report().service().draining() != null;
     }
 
     /** Returns whether some members form a quorum without one of them. */

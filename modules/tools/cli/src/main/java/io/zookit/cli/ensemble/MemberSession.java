@@ -7,7 +7,6 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ReloadReport;
@@ -44,13 +43,13 @@ final class MemberSession implements AutoCloseable {
 
     /** Returns the address of a member, and refuses to continue unless it accepts administrative requests there. */
     static Endpoint controlAddress(Member member) {
-        if (!member.report().has(Field.STATE) || member.address() == null) {
+        if (!member.report().responded() || member.address() == null) {
             throw refusal("Cannot connect to " + member.name() + ": " + member.detail() + ".");
         }
-        boolean standalone = member.report().is(Field.ROLE, Role.STANDALONE);
-        if (!standalone && !member.report().has(Field.DRAINING)) {
+        boolean standalone = member.report().role() == Role.STANDALONE;
+        if (!standalone && member.report().service().draining() == null) {
             throw refusal("This command is not supported by " + member.name() + ", which runs version "
-                    + member.report().text(Field.VERSION) + ".");
+                    + member.report().software().version() + ".");
         }
         return member.address();
     }

@@ -12,7 +12,6 @@ import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
@@ -187,7 +186,8 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     }
 
     private static boolean usesQuorumTls(EnsembleStatus status) {
-        return status.members().stream().anyMatch(member -> member.report().has(Field.QUORUM_CERTIFICATE_SECONDS));
+        return status.members().stream()
+                .anyMatch(member -> member.report().details().quorumCertificateSeconds() != null);
     }
 
     private EnsembleStatus promoteInTwoSteps(EnsembleStatus before, long id, EnsembleConfig result)
@@ -207,7 +207,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
 
     private static boolean follows(EnsembleStatus status, long id) {
         return status.member(id)
-                .filter(member -> member.report().is(Field.ROLE, Role.FOLLOWER))
+                .filter(member -> member.report().role() == Role.FOLLOWER)
                 .isPresent();
     }
 
@@ -319,7 +319,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         EnsembleConfig config = status.config();
         return config != null
                 && status.leader()
-                        .map(leader -> leader.report().get(Field.ZXID))
+                        .map(leader -> leader.report().data().zxid())
                         .filter(zxid -> zxid < config.version())
                         .isPresent();
     }
@@ -349,7 +349,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     private List<Endpoint> entryPoints(EnsembleStatus status) {
         List<Endpoint> serving = status.members().stream()
                 .filter(member ->
-                        member.state() == MemberState.SERVING && member.report().has(Field.STATE))
+                        member.state() == MemberState.SERVING && member.report().responded())
                 .map(Member::address)
                 .filter(Objects::nonNull)
                 .toList();

@@ -17,7 +17,7 @@ final class PluginMatrix {
         List<String> absent = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (Member member : members) {
-            boolean reports = !member.report().plugins().isEmpty();
+            boolean reports = !member.report().details().plugins().isEmpty();
             headings.add(member.id() == null ? Escapes.controls(member.name()) : "SERVER " + member.id());
             absent.add(reports ? "-" : "?");
             if (!reports) {
@@ -26,7 +26,7 @@ final class PluginMatrix {
         }
         Map<String, List<String>> rows = new TreeMap<>();
         for (int i = 0; i < members.size(); i++) {
-            for (ActivePlugin plugin : members.get(i).report().plugins()) {
+            for (ActivePlugin plugin : members.get(i).report().details().plugins()) {
                 rows.computeIfAbsent(plugin.kind() + " " + plugin.id(), name -> row(plugin, absent))
                         .set(2 + i, plugin.version().isEmpty() ? "loaded" : Escapes.controls(plugin.version()));
             }

@@ -5,7 +5,6 @@ import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.planner.Plan;
@@ -94,7 +93,7 @@ final class StatusText {
     private static Optional<String> differingStorages(List<Member> members) {
         Map<String, List<String>> byStorage = new TreeMap<>();
         for (Member member : members) {
-            String storage = member.report().text(Field.STORAGE);
+            String storage = member.report().software().storage();
             if (storage != null) {
                 byStorage
                         .computeIfAbsent(cell(storage), name -> new ArrayList<>())
@@ -111,33 +110,34 @@ final class StatusText {
 
     private static List<String> row(Member member, List<Member> all) {
         MemberStatus report = member.report();
-        Long zxid = report.get(Field.ZXID);
+        Long zxid = report.data().zxid();
         return List.of(
                 cell(member.id()),
                 cell(member.address()),
                 member.draining() && member.state() == MemberState.SERVING
                         ? "drained"
                         : member.state().text(),
-                cell(report.text(Field.ROLE)),
+                cell(MemberStatus.text(report.role())),
                 cell(zxid == null ? null : Zxid.text(zxid)),
                 cell(member.lag()),
-                cell(report.get(Field.CLIENTS)),
-                bytes(report.get(Field.HEAP_HEADROOM_BYTES)),
-                bytes(report.get(Field.DISK_HEADROOM_BYTES)),
-                cell(report.text(Field.DIGEST)),
+                cell(report.service().clients()),
+                bytes(report.details().heapHeadroomBytes()),
+                bytes(report.details().diskHeadroomBytes()),
+                cell(MemberStatus.text(report.data().digest())),
                 version(report, all),
-                TextTable.age(report.get(Field.HISTORY_SECONDS)));
+                TextTable.age(report.details().historySeconds()));
     }
 
     /** Appends the commit if another member has the same version, but is a different build. */
     private static String version(MemberStatus report, List<Member> all) {
-        String version = report.text(Field.VERSION);
-        String commit = report.text(Field.COMMIT);
+        String version = report.software().version();
+        String commit = report.software().commit();
         boolean isAmbiguous = commit != null
                 && all.stream()
                         .map(Member::report)
-                        .anyMatch(other -> Objects.equals(version, other.text(Field.VERSION))
-                                && !commit.equals(other.text(Field.COMMIT)));
+                        .anyMatch(other ->
+                                Objects.equals(version, other.software().version())
+                                        && !commit.equals(other.software().commit()));
         return cell(version).replaceFirst(COMMIT_HASH, "") + (isAmbiguous ? "+" + cell(commit) : "");
     }
 

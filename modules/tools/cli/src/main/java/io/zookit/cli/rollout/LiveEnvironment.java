@@ -5,7 +5,6 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.ProbeException;
 import io.zookit.health.SocketNetwork;
@@ -97,7 +96,7 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
 
     @Override
     public Optional<String> storage(Endpoint address) {
-        return details(address).map(report -> report.text(Field.STORAGE));
+        return details(address).map(report -> report.software().storage());
     }
 
     @Override

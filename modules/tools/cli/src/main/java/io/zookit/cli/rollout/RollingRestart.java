@@ -8,11 +8,11 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.cli.ensemble.MemberDrain;
 import io.zookit.cli.rollout.Rollout.Rank;
+import io.zookit.health.Alarm;
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.Collection;
@@ -133,7 +133,7 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
     }
 
     private static @Nullable String instance(Member member) {
-        return member.report().get(Field.INSTANCE);
+        return member.report().software().instance();
     }
 
     @Override
@@ -187,7 +187,7 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
         drained = null;
         return after.members().stream()
                 .filter(Member::inQuorum)
-                .map(member -> member.report().get(Field.ZXID))
+                .map(member -> member.report().data().zxid())
                 .filter(Objects::nonNull)
                 .max(Long::compareUnsigned)
                 .orElse(0L);
@@ -204,7 +204,7 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
     public @Nullable Long zxid(Long id, EnsembleStatus status) {
         return status.member(id)
                 .filter(Member::inQuorum)
-                .map(member -> member.report().get(Field.ZXID))
+                .map(member -> member.report().data().zxid())
                 .orElse(null);
     }
 
@@ -224,7 +224,7 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
 
     private static boolean isReady(long id, EnsembleStatus status) {
         return status.member(id)
-                .filter(member -> status.isReliable(member) && !member.report().hasUnreadyPlugin())
+                .filter(member -> status.isReliable(member) && !member.report().raises(Alarm.PLUGIN_NOT_READY))
                 .isPresent();
     }
 

@@ -15,7 +15,6 @@ import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Field;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
@@ -62,7 +61,7 @@ class EnsembleChecksTest {
     @Test
     void aFailingVoterIsTheLastChoiceAsSuccessor() {
         MemberStatus report =
-                MemberStatus.builder().set(Field.DISK_HEADROOM_BYTES, 0).build();
+                MemberStatus.parse("state=serving\ndisk_headroom_bytes=0").orElseThrow();
         Member full = new Member(
                 2L, null, MemberState.SERVING, null, CertificateFault.NONE, true, false, true, 0L, false, report);
         assertEquals(Optional.of(3L), LeaderTransfer.successor(status(voter(1, VALID), full, voter(3, VALID))));
@@ -95,9 +94,8 @@ class EnsembleChecksTest {
     }
 
     private static Member voter(long id, long certificateSeconds) {
-        MemberStatus report = MemberStatus.builder()
-                .set(Field.QUORUM_CERTIFICATE_SECONDS, certificateSeconds)
-                .build();
+        MemberStatus report = MemberStatus.parse("state=serving\nquorum_certificate_seconds=" + certificateSeconds)
+                .orElseThrow();
         return new Member(
                 id, null, MemberState.SERVING, null, CertificateFault.NONE, true, id == 1, true, 0L, false, report);
     }

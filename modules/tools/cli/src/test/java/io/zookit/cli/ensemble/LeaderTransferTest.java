@@ -36,7 +36,7 @@ class LeaderTransferTest {
     }
 
     private static Member voter(long id, boolean leads, long lag) {
-        MemberStatus report = MemberStatus.builder().build();
+        MemberStatus report = MemberStatus.empty();
         return new Member(
                 id, null, MemberState.SERVING, null, CertificateFault.NONE, true, leads, true, lag, false, report);
     }
