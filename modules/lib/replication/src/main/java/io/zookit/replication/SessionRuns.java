@@ -2,7 +2,6 @@ package io.zookit.replication;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.LogReader;
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.Branches;
 import io.zookit.wire.ClientWrites;
@@ -19,27 +18,18 @@ record SessionRuns(Storage storage, MemberRecordStore values) {
     /** Returns the zxid to which the history is to be truncated, which is its end if nothing can be discarded. */
     long keptZxid(History history) {
         long kept = beforeRuns(history.lastZxid());
-        boolean isRestorable = history.afterZxid() <= kept
+        boolean isAvailable = history.afterZxid() <= kept
                 && storage.snapshots().zxids().stream().allMatch(snapshot -> snapshot <= kept);
-        return isRestorable ? kept : history.lastZxid();
+        return isAvailable ? kept : history.lastZxid();
     }
 
     /** Deletes the snapshots that those runs have taken, if an earlier snapshot and the log can replace them. */
     void deleteSnapshots() {
         long last = storage.log().lastZxid();
         long kept = beforeRuns(last);
-        SnapshotStore snapshots = storage.snapshots();
-        if (kept == last || snapshots.zxids().stream().allMatch(snapshot -> snapshot <= kept)) {
-            return;
-        }
-        boolean hasBase = snapshots.zxids().stream()
-                .filter(snapshot -> snapshot <= kept)
-                .limit(1)
-                .anyMatch(base -> storage.log().unbrokenFrom() <= base + 1
-                        && SnapshotStore.verify(snapshots, base, () -> {}).isEmpty());
-        if (hasBase) {
-            // If the storage cannot delete them, the runs are kept.
-            var unused = snapshots.deleteAfter(kept);
+        if (kept < last) {
+            // If they cannot be deleted, the runs are kept.
+            var unused = new SnapshotRollback(storage, values).deleteAfter(kept);
         }
     }
 
@@ -49,12 +39,18 @@ record SessionRuns(Storage storage, MemberRecordStore values) {
         CommitMark mark = values.committed();
         // A member that has entered a later epoch since the runs may have acknowledged them as its initial history.
         boolean mayDiscard = kept < lastZxid
-                && Zxid.counter(kept) != 0
+                && isRestorable(kept)
                 && (runs.isLastRunOpen() || values.currentEpoch() <= Zxid.epoch(lastZxid))
                 && (mark == null || mark.floor() <= kept)
                 && Fork.parse(values.forkMarker(), lastZxid) == Fork.NONE
                 && !hasWriteAfter(kept);
         return mayDiscard ? kept : lastZxid;
+    }
+
+    /** A zxid with counter 0 is in no log, but ZooKeeper names a snapshot after it if the epoch has no transaction yet. */
+    private boolean isRestorable(long zxid) {
+        return Zxid.counter(zxid) != 0
+                || (zxid != 0 && storage.snapshots().zxids().contains(zxid));
     }
 
     /** ZooKeeper may have continued the log without recording the end of the run. */

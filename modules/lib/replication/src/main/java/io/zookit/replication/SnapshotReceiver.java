@@ -4,8 +4,6 @@ import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.snapshotformat.SnapshotDecoder;
 import io.zookit.spi.storage.SnapshotWriter;
-import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.WireFormatException;
 import io.zookit.zab.ZabNode;
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
 final class SnapshotReceiver implements Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
-    private final Storage storage;
     private final StoredHistory history;
     private final StorageBridge bridge;
     private final TransferLink link;
@@ -47,8 +44,7 @@ final class SnapshotReceiver implements Incoming {
      * @param link the link to the leader
      * @param zxid the snapshot contains at least all transactions up to this zxid
      */
-    SnapshotReceiver(Storage storage, StoredHistory history, StorageBridge bridge, TransferLink link, long zxid) {
-        this.storage = storage;
+    SnapshotReceiver(StoredHistory history, StorageBridge bridge, TransferLink link, long zxid) {
         this.history = history;
         this.bridge = bridge;
         this.link = link;
@@ -81,12 +77,7 @@ final class SnapshotReceiver implements Incoming {
     private SnapshotInspector sink() {
         SnapshotInspector sink = inspector;
         if (sink == null) {
-            if (history.newestSnapshot() > zxid) {
-                throw new StorageException(
-                        storage.location() + ": there is a snapshot newer than the leader's, " + Zxid.text(zxid)
-                                + ". If the leader has the correct data, run zkTool.sh resync CONFIG",
-                        null);
-            }
+            history.deleteSnapshotsAfter(zxid);
             SnapshotWriter newWriter = bridge.beginSnapshot(zxid);
             writer = newWriter;
             sink = new SnapshotInspector(newWriter, () -> {});

@@ -152,6 +152,6 @@ final class StateTransfer {
             return;
         }
         LOG.info("Receiving snapshot at zxid {} from {}", Zxid.text(zxid), link.peer());
-        link.receive(new SnapshotReceiver(storage, history, bridge, link, zxid));
+        link.receive(new SnapshotReceiver(history, bridge, link, zxid));
     }
 }

@@ -13,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the storage operations that the Zab state machine requests, in the order in which they were requested. The
@@ -131,8 +130,11 @@ final class StorageBridge implements StorageEffects {
     }
 
     @Override
-    public byte @Nullable [] read(long zxid) {
-        return history.recordAt(zxid);
+    public void read(long zxid) {
+        onLogThread(() -> {
+            byte[] record = history.recordAt(zxid);
+            report(node -> node.transactionRead(zxid, record));
+        });
     }
 
     @Override

@@ -38,6 +38,7 @@ public final class StoredHistory {
 
     private final Storage storage;
     private final MemberRecordStore values;
+    private final SnapshotRollback rollback;
 
     /** Set if recovery has skipped a damaged snapshot. */
     private volatile @Nullable Fallback fallback;
@@ -60,6 +61,7 @@ public final class StoredHistory {
                     throw new CorruptStorageException(
                             storage.location() + ": the value " + malformed.key() + " is malformed");
                 });
+        this.rollback = new SnapshotRollback(storage, values);
     }
 
     /** Returns the reader and writer of the member's values. A malformed one causes a {@link CorruptStorageException}. */
@@ -89,7 +91,7 @@ public final class StoredHistory {
                 values.unsynced(),
                 committedZxid(),
                 origin,
-                WrittenZnodes.firstWriteZxid(storage),
+                WrittenZnodes.firstWriteZxid(storage, rollback.committedZxids()),
                 // The file initialize is the operator's decision that this server votes again.
                 fork == Fork.CONFLICT && emptyVote == EmptyVote.ALWAYS ? Fork.STANDALONE : fork,
                 values.branches(),
@@ -99,16 +101,18 @@ public final class StoredHistory {
                 proposed);
     }
 
-    /**
-     * Returns the saved commit floor, or the newest snapshot's zxid if higher: snapshots contain only committed data.
-     */
+    /** Returns the saved commit floor, or the zxid of the newest committed snapshot if that is higher. */
     private long committedZxid() {
         CommitMark mark = values.committed();
-        long snapshot = newestSnapshot();
+        long snapshot = committedSnapshot();
         if (mark == null) {
             return snapshot != 0 || storage.log().lastZxid() == 0 ? snapshot : StoredState.UNMARKED;
         }
         return Math.max(snapshot, mark.floor());
+    }
+
+    private long committedSnapshot() {
+        return rollback.committedZxids().stream().findFirst().orElse(0L);
     }
 
     /** Returns the {@link HistoryOrigin}: the saved one, or else the one that the first record of an unpurged log yields. */
@@ -164,7 +168,7 @@ public final class StoredHistory {
      */
     boolean hasWrittenZnodes() {
         long committed = committedZxid();
-        long firstWrite = WrittenZnodes.firstWriteZxid(storage);
+        long firstWrite = WrittenZnodes.firstWriteZxid(storage, rollback.committedZxids());
         return firstWrite != FirstWrite.NO_ZXID && (committed == StoredState.UNMARKED || firstWrite <= committed);
     }
 
@@ -201,11 +205,13 @@ public final class StoredHistory {
      * @param zxid the last zxid to keep, or 0 to keep none
      */
     void cutAfter(long zxid) {
-        // Snapshots contain only committed transactions, and those are never truncated.
-        Check.state(
-                newestSnapshot() <= zxid,
-                "there is a snapshot newer than " + Zxid.text(zxid) + ", the zxid at which the log is to be truncated");
+        deleteSnapshotsAfter(zxid);
         boolean hasSnapshot = storage.snapshots().zxids().contains(zxid);
+        if (hasSnapshot && zxid != 0 && Zxid.counter(zxid) == 0) {
+            // No record has this zxid, and the snapshot replaces the log of the earlier epochs.
+            retireLog(zxid);
+            return;
+        }
         // The log may have a gap where a leader's snapshot was installed; that snapshot replaces all earlier records.
         boolean nothingStays = zxid == 0
                 || storage.log().firstZxid() > zxid
@@ -221,6 +227,20 @@ public final class StoredHistory {
         // The storage empties the log if the last record to keep is damaged and a snapshot holds it.
         nothingStays |= hasSnapshot && last == 0;
         Check.state(last == (nothingStays ? 0 : zxid), "the log ends with " + Zxid.text(last) + " after truncation");
+    }
+
+    /**
+     * Durably deletes an uncommitted snapshot that a leader's history does not include.
+     *
+     * @throws StorageException if a later snapshot is committed, or cannot be deleted
+     */
+    void deleteSnapshotsAfter(long zxid) {
+        if (newestSnapshot() > zxid && (committedSnapshot() > zxid || !rollback.deleteAfter(zxid))) {
+            throw new StorageException(
+                    storage.location() + ": there is a snapshot newer than the leader's history, which ends at "
+                            + Zxid.text(zxid) + ". If the leader has the correct data, run zkTool.sh resync CONFIG",
+                    null);
+        }
     }
 
     /**
@@ -307,7 +327,9 @@ public final class StoredHistory {
             return History.startingAt(newestSnapshot());
         }
         try {
-            return recentHistory(afterZxid(), last);
+            // The log must also lead from the snapshot that would remain after a truncation.
+            long base = committedSnapshot();
+            return recentHistory(base < newestSnapshot() ? Math.min(base, afterZxid()) : afterZxid(), last);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             // Recovery has read the log after the snapshot, so the damage is in an older part.
             long after = Math.min(baseSnapshot(), last);

@@ -5,18 +5,19 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.ClientWrites;
 import io.zookit.zab.storage.FirstWrite;
+import java.util.List;
 
 /** Detects whether any client has ever written to a server's stored data (see {@link FirstWrite}). */
 final class WrittenZnodes {
     private WrittenZnodes() {}
 
     /**
-     * Returns an upper bound for the zxid of the first write in a storage, or {@link FirstWrite#NO_ZXID}. It reads the newest snapshot and the log
+     * Returns an upper bound for the zxid of the first write in a storage, or {@link FirstWrite#NO_ZXID}. It reads the newest of the snapshots and the log
      * after it only up to the first write.
      */
-    static long firstWriteZxid(Storage storage) {
+    static long firstWriteZxid(Storage storage, List<Long> snapshots) {
         long afterZxid = 0;
-        for (long zxid : storage.snapshots().zxids()) {
+        for (long zxid : snapshots) {
             try {
                 SnapshotInspector.read(storage.snapshots(), zxid, () -> {
                     throw new WriteFound();

@@ -135,8 +135,7 @@ class BlockTransferTest {
                         ? Optional.of(preloaded.snapshots().write(ZXID))
                         : storage);
         TransferLink link = StateTransferTest.of(TransferLink.class, (method, arguments) -> "server 1");
-        return new SnapshotReceiver(
-                storage, history, new StorageBridge(replica, history, task -> {}, event -> {}), link, ZXID);
+        return new SnapshotReceiver(history, new StorageBridge(replica, history, task -> {}, event -> {}), link, ZXID);
     }
 
     private static List<String> content(Storage storage) {
@@ -187,7 +186,9 @@ class BlockTransferTest {
                 assertEquals(content(leader), content(preloaded));
             }
             assertEquals(MEMBERS, new String(stored.config(), UTF_8));
-            assertEquals(ZXID, WrittenZnodes.firstWriteZxid(learner));
+            assertEquals(
+                    ZXID,
+                    WrittenZnodes.firstWriteZxid(learner, learner.snapshots().zxids()));
         }
     }
 

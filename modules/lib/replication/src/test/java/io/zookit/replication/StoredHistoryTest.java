@@ -253,6 +253,37 @@ class StoredHistoryTest {
     }
 
     @Test
+    void aStandaloneRunWithoutWritesIsDiscardedAfterASnapshotWithCounterZero() {
+        history.saveEpochs(2, 2);
+        appendRange(1, 1, 5);
+        writeSnapshot(Zxid.of(2, 0));
+        append(Zxid.of(2, 1), new Txn.CreateSession(4_000));
+        history.values().saveBranches(Branches.parse("a:200000001-2ffffffffs"));
+        assertEquals(Zxid.of(2, 0), storedState().keptZxid());
+
+        history.cutAfter(Zxid.of(2, 0));
+        assertEquals(History.startingAt(Zxid.of(2, 0)), readHistory());
+    }
+
+    @Test
+    void aSnapshotAtTheEndOfAMembersLogProvesNoCommit() {
+        history.saveEpochs(1, 1);
+        appendRange(1, 1, 6);
+        writeSnapshot(Zxid.of(1, 3));
+        writeSnapshot(Zxid.of(1, 6));
+        assertEquals(Zxid.of(1, 3), storedState().committedZxid());
+        assertThrows(StorageException.class, () -> history.cutAfter(Zxid.of(1, 2)));
+
+        history.saveCommitted(Zxid.of(1, 6), 42);
+        assertThrows(StorageException.class, () -> history.cutAfter(Zxid.of(1, 5)));
+
+        history.saveCommitted(Zxid.of(1, 4), 42);
+        history.cutAfter(Zxid.of(1, 5));
+        assertEquals(List.of(Zxid.of(1, 3)), storage.snapshots().zxids());
+        assertEquals(Zxid.of(1, 5), readHistory().lastZxid());
+    }
+
+    @Test
     void aWriteAfterAStandaloneRunIsKept() {
         history.saveEpochs(1, 1);
         appendRange(1, 1, 5);

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -132,12 +131,12 @@ public record Branches(List<Branch> all) {
                 .reduce((earlier, later) -> later);
     }
 
-    private OptionalLong idAt(long zxid) {
-        for (Branch branch : all) {
-            if (branch.contains(zxid)) {
-                return OptionalLong.of(branch.id);
-            }
-        }
-        return OptionalLong.empty();
+    /** Returns the run that contains a zxid. */
+    public Optional<Branch> at(long zxid) {
+        return all.stream().filter(run -> run.contains(zxid)).findFirst();
+    }
+
+    private Optional<Long> idAt(long zxid) {
+        return at(zxid).map(Branch::id);
     }
 }

@@ -8,10 +8,41 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
 import io.zookit.zab.vote.VoteFlag;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Decides, in any role, whether a received vote is counted, and whether its sender gets a response. */
-record VoteRouter(LocalStorage storage, MembershipTracker members, Election election, Roles roles) {
+final class VoteRouter {
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final Roles roles;
+
+    /** The last vote of each voter whose standalone runs the storage has yet to compare with the log. */
+    private final Map<Long, ReceivedVote> deferred = new TreeMap<>();
+
+    VoteRouter(LocalStorage storage, MembershipTracker members, Election election, Roles roles) {
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+        this.roles = roles;
+    }
+
     void received(long serverId, ReceivedVote vote) {
+        if (members.isVoter(serverId) && !election.forks().prepareComparison(vote)) {
+            deferred.put(serverId, vote);
+        } else {
+            deferred.remove(serverId);
+            route(serverId, vote);
+        }
+    }
+
+    /** Handles the deferred votes after the storage has read a transaction. */
+    void resumeDeferred() {
+        new TreeMap<>(deferred).forEach(this::received);
+    }
+
+    private void route(long serverId, ReceivedVote vote) {
         election.peers().update(serverId, vote);
         // Discarding the history starts a new election, so the state is read again afterwards.
         if (election.emptyHistory().yieldsTo(serverId, vote, roles.current().state() == PeerState.LOOKING)) {
@@ -49,7 +80,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
         boolean senderLooking = vote.state() == PeerState.LOOKING;
         boolean senderIsBehind = !wasLooking || vote.round() < election.round();
         return vote.has(VoteFlag.PROBE)
-                || election.mustWarnOfRun(serverId)
+                || election.mustReportRun(serverId)
                 || (senderLooking && senderIsBehind && members.isVoter(members.self()))
                 || (senderLooking && needsNewerMembership(serverId, vote));
     }

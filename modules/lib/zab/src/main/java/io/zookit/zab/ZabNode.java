@@ -253,6 +253,14 @@ public final class ZabNode {
         }
     }
 
+    /** Completes {@link StorageEffects#read}. The record is {@code null} if the log does not have it or cannot be read. */
+    public void transactionRead(long zxid, byte @Nullable [] record) {
+        if (isRunning()) {
+            storage.log().transactionRead(zxid, record);
+            votes.resumeDeferred();
+        }
+    }
+
     /** Reports that the log was truncated and now ends at {@code lastZxid}, as verified by reading it. */
     public void truncated(long lastZxid) {
         if (isRunning()) {

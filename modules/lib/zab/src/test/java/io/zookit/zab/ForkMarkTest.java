@@ -1,7 +1,10 @@
 package io.zookit.zab;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.zookit.wire.Branches;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +93,8 @@ class ForkMarkTest {
     @Test
     void aLeaderOfAnotherBranchOrOfAnOlderCopyIsRefused() {
         for (String branches : List.of("c:1/6-1/12", "a:1/6-1/8,b:1/9-1/12")) {
-            NodeHistory rival = accepted("vote 3 LOOKING 3 1/12 round 1 epoch 1 branches " + branches);
+            NodeHistory rival =
+                    accepted("vote 3 LOOKING 3 1/12 round 1 epoch 1 branches " + branches, "read 1/6", "read 1/9");
             rival.assertEffect("from -1 DIFF 1/12", "keeps its history");
             rival.assertEffect("from -1 SNAP 1/12", "keeps its history");
         }
@@ -99,18 +103,68 @@ class ForkMarkTest {
     @Test
     void aCopiedConflictEndsAmongOlderAndNewerCopies() {
         NodeHistory waiting = started("CONFLICT").then("vote 2 LOOKING - 1/7 round 1 epoch 1 branches a:1/6-1/7");
-        waiting.assertIgnores("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/8,b:1/9-1/12");
+        waiting.then("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/8,b:1/9-1/12")
+                .assertIgnores("read 1/9");
         waiting.assertEffect("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/12", "save fork STANDALONE");
     }
 
     @Test
     void aRivalThatEndsWithTheSameZxidIsNoCopy() {
         String vote = "vote 3 LOOKING 3 1/9 round 1 epoch 1";
-        accepted(vote + " branches a:1/6-1/7,b:1/8-1/9").assertEffect("from -1 DIFF 1/9", "keeps its history");
+        accepted(vote + " branches a:1/6-1/7,b:1/8-1/9", "read 1/8")
+                .assertEffect("from -1 DIFF 1/9", "keeps its history");
         accepted(vote + " branches a:1/6-1/9").assertIgnores("from -1 DIFF 1/9");
         accepted(vote).assertIgnores("from -1 DIFF 1/9");
 
         NodeHistory waiting = started("CONFLICT").then("vote 2 LOOKING - 1/9 round 1 epoch 1 branches a:1/6-1/9");
-        waiting.assertIgnores("vote 3 LOOKING - 1/9 round 1 epoch 1 branches b:1/6-1/9");
+        waiting.then("vote 3 LOOKING - 1/9 round 1 epoch 1 branches b:1/6-1/9").assertIgnores("read 1/6");
+    }
+
+    @Test
+    void aVoteWithAnUnknownRunWaitsForTheStorage() {
+        NodeHistory member = new NodeHistory("server 1 of 1 2 3 log 1/7 accepted 1 current 1").then("start", "up 3");
+        String vote = "vote 3 LOOKING 3 1/9 round 1 epoch 1 branches %x:1/6-1/9"
+                .formatted(Branches.idOf(StandardCharsets.UTF_8.encode("standalone")));
+        assertEquals(List.of("read 1/6"), member.effectsOf(vote));
+        NodeHistory reading = member.then(vote);
+        reading.assertIgnores(vote);
+        reading.assertEffect("read 1/6 standalone", "vote to 3: LOOKING 3 1/9 round 1 epoch 1 has-run");
+        reading.assertEffect("read 1/6 ensemble", "keeps its history");
+        reading.assertEffect("read 1/6", "vote to 3: LOOKING 3 1/9");
+    }
+
+    private static NodeHistory electedAfterARun(String options, String voteEnd) {
+        return new NodeHistory("server 3 of 1 2 3 log 1/9 accepted 1 current 1 branches a:1/6-1/9 forked STANDALONE "
+                        + options)
+                .then("start", "up 1", "vote 1 LOOKING 3 1/9 round 1 epoch 1 " + voteEnd, "learner 5")
+                .then("from 5 FOLLOWERINFO accepted 1 server 1", "saved 2 1");
+    }
+
+    @Test
+    void aCandidateDoesNotReplaceTheTransactionsOfAVoterThatCannotCompareItsRun() {
+        NodeHistory candidate = electedAfterARun("empty AMONG_EMPTY", "");
+        for (String last : List.of("1/6", "1/8")) {
+            candidate.assertEffect("from 5 ACKEPOCH " + last + " current 1", "save fork CONFLICT");
+        }
+        candidate.assertEffect("from 5 ACKEPOCH 1/5 current 1", "to 5: DIFF");
+        candidate.assertEffect("from 5 ACKEPOCH 1/9 current 1", "to 5: DIFF");
+    }
+
+    @Test
+    void aCandidateContinuesAnOlderCopyOfItsRun() {
+        for (NodeHistory candidate : List.of(
+                electedAfterARun("empty AMONG_EMPTY", "has-run"),
+                electedAfterARun("empty AMONG_EMPTY", "branches a:1/6-1/7"),
+                electedAfterARun("empty ALWAYS", ""))) {
+            candidate.assertEffect("from 5 ACKEPOCH 1/7 current 1", "to 5: DIFF");
+        }
+    }
+
+    @Test
+    void anUncommittedTransactionUnderAnAdoptedRunIsReplacedByASnapshot() {
+        electedAfterARun("empty AMONG_EMPTY", "")
+                .then("from 5 ACKEPOCH 1/5 current 1", "log-sent 5", "saved 2 2", "from 5 ACK 2/0")
+                .then("learner 6", "from 6 FOLLOWERINFO accepted 1 server 2")
+                .assertEffect("from 6 ACKEPOCH 1/6 current 1", "to 6: SNAP of at least 1/7");
     }
 }

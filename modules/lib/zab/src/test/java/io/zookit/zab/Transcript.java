@@ -84,6 +84,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Transcript implements ZabEffects, StorageEffects {
     private static final String NEEDS_ABSTAINERS = "#needsAbstainers\n";
+    private static final String HAS_RUN = "#hasRun\n";
 
     private final List<String> effects = new ArrayList<>();
     private ZabNode node;
@@ -131,6 +132,11 @@ final class Transcript implements ZabEffects, StorageEffects {
         effects.add("save branches " + branches.text());
     }
 
+    @Override
+    public void read(long zxid) {
+        effects.add("read " + text(zxid));
+    }
+
     // ---- events
 
     private void event(String[] tokens) {
@@ -162,6 +168,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "diverged" -> node.dataDiverged();
             case "allow-repair" -> repairAllowed = true;
             case "truncated" -> node.truncated(zxid(tokens[1]));
+            case "read" -> node.transactionRead(zxid(tokens[1]), tokens.length > 2 ? bytes(tokens[2]) : null);
             case "reloaded" -> node.stateReloaded();
             case "snapshot-members" -> node.snapshotMembers(membershipAt(tokens, 1));
             case "installed" -> node.snapshotInstalled(zxid(tokens[1]), true);
@@ -340,7 +347,7 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     /**
-     * Encodes the optional end of a vote: {@code members 2/2 1 2 3}, {@code branches a:1/5-1/9}, {@code needs-abstainers}, or
+     * Encodes the optional end of a vote: {@code members 2/2 1 2 3}, {@code branches a:1/5-1/9}, {@code needs-abstainers}, {@code has-run}, or
      * {@code origin 5 [write 1/2 [committed]]}. A vote that ends with {@code format 0} has that old format, and no such data.
      */
     private byte[] config(String[] tokens) {
@@ -366,6 +373,9 @@ final class Transcript implements ZabEffects, StorageEffects {
                             number(tokens[10]))
                     .encode();
         }
+        if (tokens.length > 9 && tokens[9].equals("has-run")) {
+            return bytes(HAS_RUN + membership.text());
+        }
         if (tokens.length > 9 && tokens[9].equals("needs-abstainers")) {
             return (NEEDS_ABSTAINERS + membership.text()).getBytes(StandardCharsets.UTF_8);
         }
@@ -378,7 +388,11 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     private static byte[] bytes(Membership membership) {
-        return membership.text().getBytes(StandardCharsets.UTF_8);
+        return bytes(membership.text());
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private QuorumMessage message(String[] tokens) {
@@ -445,11 +459,11 @@ final class Transcript implements ZabEffects, StorageEffects {
 
     @Override
     public void sendVote(long serverId, ElectionNotification vote) {
-        boolean needs =
-                vote.config() != null && new String(vote.config(), StandardCharsets.UTF_8).contains(NEEDS_ABSTAINERS);
+        String text = vote.config() == null ? "" : new String(vote.config(), StandardCharsets.UTF_8);
         effects.add("vote to " + serverId + ": " + vote.state() + " " + name(vote.leader()) + " " + text(vote.zxid())
                 + " round " + vote.round() + " epoch " + name(vote.peerEpoch()) + config(vote.config())
-                + (needs ? " needs-abstainers" : ""));
+                + (text.contains(NEEDS_ABSTAINERS) ? " needs-abstainers" : "")
+                + (text.contains(HAS_RUN) ? " has-run" : ""));
     }
 
     @Override

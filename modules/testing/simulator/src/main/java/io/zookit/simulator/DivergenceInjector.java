@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds a znode that no client reads to a server's newest snapshot, so that its checksums are valid but its digest is wrong. */
 final class DivergenceInjector {
-    private static final String PATH = "/diverged";
+    static final String PATH = "/diverged";
 
     private DivergenceInjector() {}
 
@@ -36,7 +36,7 @@ final class DivergenceInjector {
         return true;
     }
 
-    private record WrongCopy(SnapshotWriter writer) implements SnapshotSink {
+    record WrongCopy(SnapshotWriter writer) implements SnapshotSink {
         @Override
         public void session(long id, int timeoutMillis) {
             writer.session(id, timeoutMillis);

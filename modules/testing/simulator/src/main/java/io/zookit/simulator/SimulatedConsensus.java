@@ -14,6 +14,8 @@ import io.zookit.spi.consensus.Replica;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Intercepts the calls from a server's request pipeline to its ZAB implementation, and reports them to the event trace
@@ -24,6 +26,7 @@ final class SimulatedConsensus extends EnsembleMember {
     private final SimulatedServer server;
     private final ServerProcess process;
     private final MemberParts parts;
+    private @Nullable ObservedReplica replica;
 
     SimulatedConsensus(
             World world, SimulatedServer server, ServerProcess process, MemberSettings settings, MemberParts parts) {
@@ -41,9 +44,13 @@ final class SimulatedConsensus extends EnsembleMember {
 
     @Override
     public void start(Replica started, long lastZxid) {
-        ObservedReplica replica = new ObservedReplica(world, server, process, (EnsembleReplica) started);
-        process.repair().start(replica::takeSnapshot);
+        replica = new ObservedReplica(world, server, process, (EnsembleReplica) started);
+        process.repair().start(this::takeSnapshot);
         super.start(replica, lastZxid);
+    }
+
+    void takeSnapshot(long atLeastZxid) {
+        Objects.requireNonNull(replica).takeSnapshot(atLeastZxid);
     }
 
     @Override

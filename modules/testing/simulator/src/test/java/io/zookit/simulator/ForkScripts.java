@@ -2,7 +2,9 @@ package io.zookit.simulator;
 
 import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
 
+import io.zookit.model.Zxid;
 import io.zookit.simulator.ScriptedCluster.Builder;
+import io.zookit.wire.Branches;
 import io.zookit.zab.driver.VotingState;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -47,10 +49,10 @@ final class ForkScripts {
         cluster.require("I43", "server 3 keeps its files", votingState(cluster, 3) == VotingState.DAMAGED);
     }
 
-    /** A member with standalone writes has the highest zxid when all start together. */
+    /** A member with standalone writes has the same zxid as the others and the highest id when all start together. */
     static void standaloneWritesMeetAnElection(Builder ensemble) {
-        ScriptedCluster cluster = writeWithoutServer3(ensemble);
-        String path = cluster.runStandalone(3, 5).get(0);
+        ScriptedCluster cluster = writeWithoutServer3(ensemble, 3);
+        String path = runStandaloneUpTo(cluster, 3, cluster.loggedZxid(2));
 
         LongStream.of(3, 1, 2).forEach(cluster::start);
         requireData(cluster, "/ensemble", 1, 2);
@@ -62,14 +64,11 @@ final class ForkScripts {
         ScriptedCluster cluster = withData(ensemble);
         cluster.expectMajorityLoss();
         stop(cluster, 1);
-        long forkZxid = cluster.loggedZxid(1);
         ScriptedClient client = cluster.connect(2);
         client.create("/ensemble");
         client.set("/ensemble", "x");
         stop(cluster, 2, 3);
-        String path = cluster.runStandalone(1, (int) (cluster.loggedZxid(2) - forkZxid) - 2)
-                .get(0);
-        cluster.confirm("the logs end with the same zxid", cluster.loggedZxid(1) == cluster.loggedZxid(2));
+        String path = runStandaloneUpTo(cluster, 1, cluster.loggedZxid(2));
         LongStream.of(2, 3).forEach(cluster::start);
         requireData(cluster, "/ensemble", 2, 3);
 
@@ -79,7 +78,7 @@ final class ForkScripts {
 
     /** A member has had only sessions as a standalone server. It neither replaces a committed write nor is locked out. */
     static void standaloneSessionsAreDiscarded(Builder ensemble) {
-        ScriptedCluster cluster = writeWithoutServer3(ensemble);
+        ScriptedCluster cluster = writeWithoutServer3(ensemble, 0);
         for (int run = 0; run < 3; run++) {
             var unused = cluster.runStandalone(3, 0);
         }
@@ -104,6 +103,61 @@ final class ForkScripts {
 
         cluster.recover();
         cluster.require("I43", "the write is gone", !cluster.hasZnode(3, "/uncommitted"));
+    }
+
+    /** The supporters of a member with standalone writes have purged the transactions that they could compare with its run. */
+    static void standaloneWritesMeetPurgedLogs(Builder ensemble) {
+        ScriptedCluster cluster = writeWithoutServer3(ensemble, MANY_WRITES);
+        String path = cluster.runStandalone(3, 2 * MANY_WRITES).get(0);
+        long runZxid =
+                Branches.parse(cluster.storedValue(3, "branches")).all().get(0).firstZxid();
+        for (long id : List.of(1L, 2L)) {
+            cluster.confirm("the log is purged", cluster.firstLoggedZxid(id) > runZxid);
+        }
+
+        LongStream.of(3, 1, 2).forEach(cluster::start);
+        requireData(cluster, "/ensemble", 1, 2);
+        requireConflict(cluster, 3, path);
+    }
+
+    /** A member has had only sessions as a standalone server, after ZooKeeper had named a snapshot after the start of an epoch. */
+    static void standaloneSessionsFollowTheStartOfAnEpoch(Builder ensemble) {
+        ScriptedCluster cluster = withData(ensemble);
+        cluster.expectMajorityLoss();
+        stop(cluster, 1, 2, 3);
+        cluster.recover();
+        cluster.takeSnapshot(1);
+        stop(cluster, 1);
+        cluster.connect(2).create("/ensemble");
+        cluster.copySnapshot(1, Zxid.of(cluster.epoch(1), 0), writer -> writer);
+        var unused = cluster.runStandalone(1, 0);
+        cluster.confirm("the run starts the epoch", cluster.loggedZxid(1) == Zxid.of(cluster.epoch(1), 2));
+
+        cluster.start(1);
+        requireData(cluster, "/ensemble", 1, 2, 3);
+    }
+
+    /** ZooKeeper has written an uncommitted transaction to a snapshot, as it does after it has won an election. */
+    static void snapshotHasAnUncommittedWrite(Builder ensemble) {
+        ScriptedCluster cluster = withData(ensemble);
+        ScriptedClient client = cluster.connect(3);
+        cluster.recover();
+        cluster.expectMajorityLoss();
+        cluster.takeSnapshot(3);
+        cluster.isolate(3);
+        long committed = cluster.loggedZxid(3);
+        client.startCreate("/uncommitted");
+        cluster.await("the leader logs the write", () -> cluster.loggedZxid(3) > committed);
+        stop(cluster, 1, 2, 3);
+        cluster.copySnapshot(3, cluster.loggedZxid(3), DivergenceInjector.WrongCopy::new);
+        LongStream.of(1, 2).forEach(cluster::start);
+        requireData(cluster, "/data", 1, 2);
+        cluster.connect(2).create("/ensemble");
+
+        cluster.heal();
+        cluster.start(3);
+        requireData(cluster, "/ensemble", 3);
+        cluster.require("I43", "the snapshot's content is gone", !cluster.hasZnode(3, DivergenceInjector.PATH));
     }
 
     /** A release that ignores the epoch ids has replaced a member's history. The outdated list does not lock that member out. */
@@ -134,7 +188,7 @@ final class ForkScripts {
     }
 
     /** Leaves all servers stopped. Only servers 1 and 2 have /ensemble, in the epoch in which the log of server 3 ends. */
-    private static ScriptedCluster writeWithoutServer3(Builder ensemble) {
+    private static ScriptedCluster writeWithoutServer3(Builder ensemble, int updates) {
         ScriptedCluster cluster = ensemble.start();
         stop(cluster, 3);
         cluster.await("server 2 leads", () -> cluster.leads(2));
@@ -142,9 +196,21 @@ final class ForkScripts {
         cluster.recover();
         cluster.expectMajorityLoss();
         stop(cluster, 3);
-        cluster.connect(2).create("/ensemble");
+        ScriptedClient client = cluster.connect(2);
+        client.create("/ensemble");
+        for (int i = 0; i < updates; i++) {
+            client.set("/ensemble", "x");
+        }
         stop(cluster, 1, 2);
         return cluster;
+    }
+
+    /** Returns a znode of a standalone run that ends with a zxid. The run's session takes two transactions. */
+    private static String runStandaloneUpTo(ScriptedCluster cluster, long id, long zxid) {
+        String path = cluster.runStandalone(id, (int) (zxid - cluster.loggedZxid(id)) - 2)
+                .get(0);
+        cluster.confirm("the logs end with the same zxid", cluster.loggedZxid(id) == zxid);
+        return path;
     }
 
     private static ScriptedCluster withData(Builder ensemble) {

@@ -7,6 +7,8 @@ import io.zookit.simulator.check.Checker;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.QuorumMessage;
@@ -21,6 +23,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -213,10 +217,31 @@ final class ScriptedCluster {
 
     /** Replaces a value of a stopped server. */
     void storeValue(long id, String key, String text) {
+        changeStorage(id, storage -> storage.values().put(key, text.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** Makes a running server write a snapshot of its whole log. */
+    void takeSnapshot(long id) {
+        long zxid = loggedZxid(id);
+        process(id).enter(() -> process(id).member().takeSnapshot(zxid));
+        await("the snapshot is stored", () -> world.server(id).storage().snapshotZxid() == zxid);
+    }
+
+    /** Stores the newest snapshot of a stopped server again under a later zxid, through a filter. */
+    void copySnapshot(long id, long zxid, Function<SnapshotWriter, SnapshotSink> filter) {
+        changeStorage(id, storage -> {
+            long newest = storage.snapshots().zxids().get(0);
+            try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
+                storage.snapshots().read(newest, filter.apply(writer));
+            }
+        });
+    }
+
+    private void changeStorage(long id, Consumer<Storage> change) {
         SimulatedServer server = world.server(id);
         try (Storage storage = server.location(world.random).newStorage()) {
             storage.open();
-            storage.values().put(key, text.getBytes(StandardCharsets.US_ASCII));
+            change.accept(storage);
         }
         server.restore(server.disk().afterKill());
     }
@@ -299,9 +324,14 @@ final class ScriptedCluster {
         await("server " + to + " takes over", () -> leads(to));
     }
 
+    /** Ends all network faults. */
+    void heal() {
+        world.network.heal();
+    }
+
     /** Ends all faults, and requires that all servers serve with the same state (L2). */
     void recover() {
-        world.network.heal();
+        heal();
         for (SimulatedServer server : world.servers) {
             server.start();
             resumeDisk(server.id());
@@ -336,6 +366,10 @@ final class ScriptedCluster {
 
     long loggedZxid(long id) {
         return world.server(id).storage().lastZxid();
+    }
+
+    long firstLoggedZxid(long id) {
+        return world.server(id).storage().txns().get(0).zxid();
     }
 
     long appliedZxid(long id) {

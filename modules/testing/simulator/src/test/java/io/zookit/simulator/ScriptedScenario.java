@@ -75,6 +75,14 @@ public enum ScriptedScenario {
             ForkScripts::standaloneSessionsAreDiscarded, Mutant.STANDALONE_SESSIONS_KEPT, "I43"),
     UNCOMMITTED_WRITE_MEETS_AN_ADOPTED_RUN(
             ForkScripts::uncommittedWriteMeetsAnAdoptedRun, Mutant.RIVAL_TRANSACTIONS_KEPT, "I43"),
+    STANDALONE_WRITES_MEET_PURGED_LOGS(
+            ForkScripts::standaloneWritesMeetPurgedLogs, Mutant.STANDALONE_CANDIDATE_TRUSTS_ZXIDS, "I43"),
+    STANDALONE_SESSIONS_FOLLOW_THE_START_OF_AN_EPOCH(
+            ForkScripts::standaloneSessionsFollowTheStartOfAnEpoch,
+            Mutant.SESSIONS_KEPT_AT_THE_START_OF_AN_EPOCH,
+            "I43"),
+    SNAPSHOT_HAS_AN_UNCOMMITTED_WRITE(
+            ForkScripts::snapshotHasAnUncommittedWrite, Mutant.EVERY_SNAPSHOT_PROVES_A_COMMIT, "I43"),
     OUTDATED_EPOCH_IDS_ARE_IGNORED(ForkScripts::outdatedEpochIdsAreIgnored, Mutant.OUTDATED_EPOCH_IDS_TRUSTED, "I43"),
     LINKS_ARE_RESET_DURING_A_SYNCHRONIZATION(
             MembershipScripts::linksAreResetDuringASynchronization, Mutant.DESERTED_CANDIDATE_WAITS, "L25"),

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -61,8 +62,8 @@ public final class Election {
     /** Voters that are currently acting as observers. */
     private final SortedSet<Long> observing = new TreeSet<>();
 
-    /** The voters whose last notification from this server had {@link VoteFlag#LACKS_RUN}. */
-    private final SortedSet<Long> warnedOfRun = new TreeSet<>();
+    /** For each voter, the result of {@link ForkDetector#compareRuns} in the last notification to it. */
+    private final Map<Long, VoteFlag> reportedRuns = new TreeMap<>();
 
     /** The leader designated by a reconfiguration or a leader transfer. Cleared by the next vote. */
     private long designated = Membership.NO_SERVER;
@@ -333,19 +334,21 @@ public final class Election {
         }
     }
 
-    /** Returns whether this server lacks a voter's standalone run, and has not reported that to it yet. */
-    public boolean mustWarnOfRun(long serverId) {
-        return !warnedOfRun.contains(serverId) && forks.lacksRunOf(serverId);
+    /** Returns whether this server has compared a voter's standalone run with its log, and has not reported the result yet. */
+    public boolean mustReportRun(long serverId) {
+        return forks.compareRuns(serverId)
+                .filter(result -> result != reportedRuns.get(serverId))
+                .isPresent();
     }
 
     private VoteText voteText(long receiver, VoteFlag... requested) {
         Set<VoteFlag> flags = EnumSet.noneOf(VoteFlag.class);
         Collections.addAll(flags, requested);
-        warnedOfRun.remove(receiver);
-        if (forks.lacksRunOf(receiver)) {
-            flags.add(VoteFlag.LACKS_RUN);
-            warnedOfRun.add(receiver);
-        }
+        reportedRuns.remove(receiver);
+        forks.compareRuns(receiver).ifPresent(result -> {
+            flags.add(result);
+            reportedRuns.put(receiver, result);
+        });
         if (role.get().suspectsLeader()) {
             flags.add(VoteFlag.LEADER_SILENT);
         }

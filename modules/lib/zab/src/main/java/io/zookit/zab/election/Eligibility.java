@@ -142,6 +142,11 @@ public final class Eligibility {
         storage.syncMark().raise(Unsynced.DAMAGED);
     }
 
+    /** Returns whether the operator has decided that this server's history applies. */
+    public boolean isConfirmed() {
+        return isConfirmed;
+    }
+
     /** Returns whether this server holds data that it cannot trust, and so may neither lead nor follow. */
     public boolean isDamaged() {
         return storage.syncMark().isDamaged();

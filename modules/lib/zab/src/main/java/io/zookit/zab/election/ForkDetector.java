@@ -8,7 +8,7 @@ import io.zookit.zab.storage.LocalLog;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.PeerHistories;
 import io.zookit.zab.vote.ReceivedVote;
-import java.util.List;
+import io.zookit.zab.vote.VoteFlag;
 import java.util.Optional;
 
 /**
@@ -70,16 +70,23 @@ public final class ForkDetector {
         return EpochIds.NO_ZXID;
     }
 
-    /** Returns whether this server is proven to lack a voter's last standalone run with writes. Only this side can prove that. */
-    boolean lacksRunOf(long serverId) {
+    /** Starts the reads that the comparison with a notification needs. Returns whether they have completed. */
+    public boolean prepareComparison(ReceivedVote vote) {
+        Branches theirs = vote.text().branches();
+        return log.prepareComparison(theirs.all().stream()
+                .filter(run -> !storage.fork().branches().agreeAt(run.firstZxid(), theirs))
+                .toList());
+    }
+
+    /** Returns what this server's log proves about a voter's standalone runs. Only this side can prove that. */
+    Optional<VoteFlag> compareRuns(long serverId) {
         Branches theirs = peers.branchesOf(serverId);
-        List<Branches.Branch> runs = theirs.all();
-        for (int i = runs.size() - 1; i >= 0; i--) {
-            if (runs.get(i).hasWrites()) {
-                return isRival(runs.get(i), theirs);
-            }
+        Optional<Branches.Branch> lastWithWrites =
+                theirs.all().stream().filter(Branches.Branch::hasWrites).reduce((earlier, later) -> later);
+        if (lastWithWrites.filter(run -> isRival(run, theirs)).isPresent()) {
+            return Optional.of(VoteFlag.LACKS_RUN);
         }
-        return false;
+        return theirs.at(log.lastZxid()).filter(log::confirms).map(run -> VoteFlag.HAS_RUN);
     }
 
     /** A missing branch proves nothing, because a copy of the log files has the transactions without it. */

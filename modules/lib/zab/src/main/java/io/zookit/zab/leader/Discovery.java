@@ -14,6 +14,7 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.tracker.PeerHistories;
 import io.zookit.zab.vote.ReceivedVote;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -192,7 +193,7 @@ final class Discovery {
         }
     }
 
-    /** Validates and records an ACKEPOCH. Returns false if the learner was dropped. */
+    /** Validates and records an ACKEPOCH. Returns false if the learner was dropped or the role has ended. */
     boolean acceptedEpoch(Learner learner, QuorumMessage.AckEpoch ack) {
         if (learner.step() != Learner.Step.DISCOVERY || !learner.leaderInfoSent()) {
             learners.drop(learner, "sent ACKEPOCH before LEADERINFO");
@@ -203,9 +204,30 @@ final class Discovery {
                             + " Stop it, and start it with an empty data directory");
         } else {
             learner.accepted(ack.lastZxid(), ack.currentEpoch());
-            return true;
+            return !refusesToReplaceWrites(learner);
         }
         return false;
+    }
+
+    /** Steps down if this server's standalone runs, which no quorum has adopted, would replace the transactions of a voter. */
+    private boolean refusesToReplaceWrites(Learner learner) {
+        long id = learner.serverId();
+        PeerHistories peers = election.peers();
+        if (storage.epochs().current() > Zxid.epoch(learner.lastZxid())
+                || !members.isVoter(id)
+                || election.eligibility().isConfirmed()
+                || peers.hasNoWrites(id)
+                || !peers.endsInsideUnsharedRun(learner)) {
+            return false;
+        }
+        if (peers.lastVoteOf(id) == null) {
+            learners.drop(learner, "may lack the standalone writes of this server, and its vote has not arrived");
+        } else {
+            storage.fork().recordConflict();
+            transitions.startElection(
+                    "server " + id + " has transactions that the standalone writes of this server would replace");
+        }
+        return true;
     }
 
     /** Counts an ACKEPOCH toward the quorum, and drops the learners with a newer history. May end the role. */

@@ -121,8 +121,13 @@ public final class ForkMark {
                 && leaderEpoch == Zxid.epoch(log.lastZxid())
                 && clock.nowMillis() - firstRefusalMillis < clock.syncMillis();
         if (leaderIsIndependent && !mayCatchUp && log.firstWriteZxid() != FirstWrite.NO_ZXID) {
-            save(Fork.CONFLICT);
+            recordConflict();
         }
+    }
+
+    /** Records that other voters have continued without this history. This server then neither votes nor follows. */
+    public void recordConflict() {
+        save(Fork.CONFLICT);
     }
 
     /** Lets this server vote again, because the other history is gone. Its log stays protected until it serves. */

@@ -7,9 +7,13 @@ import io.zookit.wire.ClientWrites;
 import io.zookit.wire.EpochIds;
 import io.zookit.zab.driver.ZabSettings;
 import java.nio.ByteBuffer;
-import java.util.Map;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which transactions this server's log contains and how many of them are durable. Truncating the log and
@@ -69,8 +73,11 @@ public final class LocalLog {
     /** The ids that replace {@link #epochIds} if the snapshot that is being received is installed. */
     private EpochIds leaderEpochIds = EpochIds.NONE;
 
-    /** For each zxid that {@link #contradicts} has read, the id that a run would have if it started there. */
-    private final Map<Long, OptionalLong> runIds = new TreeMap<>();
+    /** For each zxid that {@link #prepareComparison} has read, the id that a run would have if it started there. */
+    private final NavigableMap<Long, OptionalLong> runIds = new TreeMap<>();
+
+    /** The zxids whose transactions the storage is reading. */
+    private final Set<Long> reading = new TreeSet<>();
 
     LocalLog(ZabSettings.Limits limits, StoredState stored, StorageEffects effects) {
         this.firstWriteZxid = stored.firstWriteZxid();
@@ -153,21 +160,47 @@ public final class LocalLog {
         effects.saveEpochIds(ids);
     }
 
-    /** Returns whether this log has another transaction where a standalone run starts. False if that cannot be read. */
-    public boolean contradicts(Branches.Branch run) {
-        if (isBusy() || run.firstZxid() > lastZxid || run.firstZxid() < base.afterZxid()) {
-            return false;
+    /** Requests this log's transactions at the start of a peer's standalone runs. Returns whether all reads have completed. */
+    public boolean prepareComparison(List<Branches.Branch> runs) {
+        if (runIds.size() >= RUN_IDS_MAX && reading.isEmpty()) {
+            runIds.keySet()
+                    .retainAll(runs.stream().map(Branches.Branch::firstZxid).toList());
         }
-        if (runIds.size() >= RUN_IDS_MAX) {
-            runIds.clear();
+        boolean isComplete = true;
+        for (Branches.Branch run : runs) {
+            long zxid = run.firstZxid();
+            if (base.afterZxid() <= zxid && zxid <= lastZxid && !runIds.containsKey(zxid)) {
+                isComplete = false;
+                if (reading.add(zxid)) {
+                    effects.read(zxid);
+                }
+            }
         }
-        return runIds.computeIfAbsent(run.firstZxid(), this::runIdAt).orElse(run.id()) != run.id();
+        return isComplete;
     }
 
-    private OptionalLong runIdAt(long zxid) {
-        int index = recent.indexAfter(zxid - 1);
-        byte[] record = index < recent.size() && recent.zxid(index) == zxid ? recent.record(index) : effects.read(zxid);
-        return record == null ? OptionalLong.empty() : OptionalLong.of(Branches.idOf(ByteBuffer.wrap(record)));
+    /** Records the result of {@link StorageEffects#read}. */
+    public void transactionRead(long zxid, byte @Nullable [] record) {
+        reading.remove(zxid);
+        if (zxid <= lastZxid) {
+            runIds.put(
+                    zxid,
+                    record == null ? OptionalLong.empty() : OptionalLong.of(Branches.idOf(ByteBuffer.wrap(record))));
+        }
+    }
+
+    /** Returns whether this log has the transaction with which a standalone run starts. False if that is unknown. */
+    public boolean confirms(Branches.Branch run) {
+        return runIdAt(run).equals(OptionalLong.of(run.id()));
+    }
+
+    /** Returns whether this log has another transaction where a standalone run starts. False if that is unknown. */
+    public boolean contradicts(Branches.Branch run) {
+        return runIdAt(run).orElse(run.id()) != run.id();
+    }
+
+    private OptionalLong runIdAt(Branches.Branch run) {
+        return isBusy() ? OptionalLong.empty() : runIds.getOrDefault(run.firstZxid(), OptionalLong.empty());
     }
 
     public void append(long zxid, byte[] record) {
@@ -239,12 +272,13 @@ public final class LocalLog {
     public void truncated(long zxid) {
         Check.state(work == Work.TRUNCATING, "the storage reports a truncation that was not requested");
         Check.state(zxid <= lastZxid, "the log is longer after the truncation than before");
-        base = history().upTo(zxid);
+        // A zxid with counter 0 is that of a snapshot, which replaces the log.
+        base = Zxid.counter(zxid) == 0 ? History.startingAt(zxid) : history().upTo(zxid);
         lastZxid = zxid;
         durableZxid = zxid;
         backlogBytes = 0;
         recent.truncate(zxid);
-        runIds.clear();
+        runIds.tailMap(zxid, false).clear();
         if (epochIds.newestZxid() > zxid) {
             saveEpochIds(epochIds.upTo(zxid));
         }

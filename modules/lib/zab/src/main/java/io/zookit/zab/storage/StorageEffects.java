@@ -4,7 +4,6 @@ import io.zookit.wire.Branches;
 import io.zookit.wire.EpochIds;
 import io.zookit.wire.Fork;
 import io.zookit.wire.Unsynced;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The storage operations that a node requests from its driver, under the rules of {@code ZabEffects}. Together with
@@ -40,11 +39,11 @@ public interface StorageEffects {
     default void saveEpochIds(EpochIds ids) {}
 
     /**
-     * Returns a durable transaction, or {@code null} if the log does not have it or cannot be read. Unlike the effects, this
-     * blocks. It is called only when a peer reports a standalone run that this server does not know.
+     * Reads one transaction from the log. {@code ZabNode.transactionRead} follows. Requested only when a peer reports a standalone run
+     * that this server does not know.
      */
-    default byte @Nullable [] read(long zxid) {
-        return null;
+    default void read(long zxid) {
+        throw new IllegalStateException("this driver cannot read its log");
     }
 
     /**
@@ -57,8 +56,8 @@ public interface StorageEffects {
 
     /**
      * Durably removes every transaction after {@code zxid}, first from the snapshots and then from the log.
-     * {@code ZabNode.truncated} follows with the last remaining zxid. Only transactions that were never reported as
-     * committed to any server are removed.
+     * {@code ZabNode.truncated} follows with the last remaining zxid. Only transactions above the commit floor
+     * are removed.
      */
     void truncate(long zxid);
 

@@ -8,6 +8,7 @@ import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
 import io.zookit.zab.vote.VoteText;
 import java.util.Map;
 import java.util.Set;
@@ -106,6 +107,21 @@ public final class PeerHistories {
     public Branches branchesOf(long serverId) {
         ReceivedVote vote = lastVotes.get(serverId);
         return vote == null ? Branches.NONE : vote.text().branches();
+    }
+
+    /**
+     * Returns whether a learner's log ends in the middle of this server's standalone runs, and nothing shows that it is a copy. It then
+     * has the ensemble's transactions under those zxids. Apache ZooKeeper, releases before 2.0.0 and a member with a purged log cannot
+     * detect that themselves. A log that ends with the runs may be a copy of their files.
+     */
+    public boolean endsInsideUnsharedRun(Learner learner) {
+        Branches ours = storage.fork().branches();
+        long zxid = learner.lastZxid();
+        ReceivedVote vote = lastVotes.get(learner.serverId());
+        return ours.at(zxid).isPresent()
+                && ours.at(zxid + 1).isPresent()
+                && !ours.agreeAt(zxid, branchesOf(learner.serverId()))
+                && (vote == null || !vote.has(VoteFlag.HAS_RUN));
     }
 
     /** Returns whether the sender of a notification may have client writes. Apache ZooKeeper reports only a zxid. */

@@ -9,7 +9,9 @@ public enum VoteFlag {
     /** The voters without data may elect the sender's candidate at once. */
     NEEDS_ABSTAINERS("#needsAbstainers\n"),
     /** The sender's log has another transaction where the receiver's last standalone run with writes starts. */
-    LACKS_RUN("#lacksRun\n");
+    LACKS_RUN("#lacksRun\n"),
+    /** The sender's log ends in a standalone run of the receiver, and has the first transaction of that run. */
+    HAS_RUN("#hasRun\n");
 
     final String line;
 

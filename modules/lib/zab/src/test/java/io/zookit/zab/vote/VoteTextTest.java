@@ -21,7 +21,7 @@ class VoteTextTest {
 
     @Test
     void theExtensionsKeepTheirReleasedFormat() {
-        String released = "#probe\n#leaderSilent\n#needsAbstainers\n#lacksRun\n"
+        String released = "#probe\n#leaderSilent\n#needsAbstainers\n#lacksRun\n#hasRun\n"
                 + "#branches=a:100000003-100000004s\n#epochIds=1:ffffffffffffffff:0 2:b:100000004\n"
                 + "#committedMembers=server.2=b:1:2:participant\tversion=100000000\n"
                 + "#undecidedMembers=server.3=c:1:2:participant\tversion=200000000\n"

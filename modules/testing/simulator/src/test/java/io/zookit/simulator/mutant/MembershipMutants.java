@@ -30,6 +30,15 @@ final class MembershipMutants {
                     List.of(new Edit("zab", "Looking", "election.forks().objection(candidate)", "Optional.empty()"))),
             entry(Mutant.MISSING_RUN_NOT_REPORTED, List.of(new Edit("zab", "ForkMark", "lacksRun || ", ""))),
             entry(
+                    Mutant.STANDALONE_CANDIDATE_TRUSTS_ZXIDS,
+                    List.of(new Edit("zab", "PeerHistories", "ours.at(zxid).isPresent()", "false"))),
+            entry(
+                    Mutant.SESSIONS_KEPT_AT_THE_START_OF_AN_EPOCH,
+                    List.of(new Edit("replication", "SessionRuns", "isRestorable(kept)", "Zxid.counter(kept) != 0"))),
+            entry(
+                    Mutant.EVERY_SNAPSHOT_PROVES_A_COMMIT,
+                    List.of(new Edit("replication", "SnapshotRollback", "all.size() < 2", "true"))),
+            entry(
                     Mutant.STANDALONE_SESSIONS_KEPT,
                     List.of(new Edit("zab", "LocalStorage", "keptZxid < log.lastZxid()", "false"))),
             entry(

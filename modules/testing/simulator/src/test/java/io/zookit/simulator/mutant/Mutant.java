@@ -362,6 +362,12 @@ public enum Mutant {
     FORKED_CANDIDATE_GETS_VOTES,
     /** A member ignores that its leader has other transactions in place of its standalone writes. */
     MISSING_RUN_NOT_REPORTED,
+    /** A candidate continues a log that ends inside its standalone run, without proof that the log is a copy. */
+    STANDALONE_CANDIDATE_TRUSTS_ZXIDS,
+    /** A member keeps a standalone run without client writes if it starts with counter 1. */
+    SESSIONS_KEPT_AT_THE_START_OF_AN_EPOCH,
+    /** A snapshot at the end of the log raises the commit floor. */
+    EVERY_SNAPSHOT_PROVES_A_COMMIT,
     /** A member keeps a standalone run without client writes. */
     STANDALONE_SESSIONS_KEPT,
     /** A learner accepts a DIFF after uncommitted transactions that differ from those of its leader. */
