@@ -23,7 +23,7 @@ final class ActiveMembers {
     private final EnsembleReplica replica;
     private final StorageBridge bridge;
     private final StoredMembership stored;
-    private final MembershipListener listener;
+    private final MemberRuntime runtime;
     private Membership current;
     /** Whether a membership with a version has listed this server since it started. */
     private boolean hasBeenMember;
@@ -40,13 +40,13 @@ final class ActiveMembers {
             EnsembleReplica replica,
             StorageBridge bridge,
             StoredMembership stored,
-            MembershipListener listener,
+            MemberRuntime runtime,
             Membership current) {
         this.settings = settings;
         this.replica = replica;
         this.bridge = bridge;
         this.stored = stored;
-        this.listener = listener;
+        this.runtime = runtime;
         this.current = current;
         this.hasBeenMember = isVersionedAndListsThisServer(current);
     }
@@ -56,7 +56,7 @@ final class ActiveMembers {
     }
 
     /**
-     * If the initial membership differs from the configured one, notifies the listener and updates the client address.
+     * If the initial membership differs from the configured one, notifies the runtime and updates the client address.
      * Called before the event loop and the log thread run.
      */
     void begin() {
@@ -68,7 +68,7 @@ final class ActiveMembers {
                         Long.toHexString(current.version()),
                         String.join("; ", differences));
             }
-            listener.stored(current);
+            runtime.membershipStored(current);
             updateClientAddress(settings.configured(), current);
         }
     }
@@ -78,7 +78,7 @@ final class ActiveMembers {
         LOG.info("Ensemble membership is {}, version {}", next.members().keySet(), Long.toHexString(next.version()));
         Membership before = current;
         current = next;
-        listener.changed(before, next);
+        runtime.membershipChanged(before, next);
         updateClientAddress(before, next);
         hasBeenMember |= isVersionedAndListsThisServer(next);
         // A server that has yet to be added keeps its configuration, because it cannot restart without its own line.
@@ -86,7 +86,7 @@ final class ActiveMembers {
             bridge.store(() -> {
                 // An ignored edit stays in the configuration, so that a full restart applies it.
                 if (stored.isCommitted(next) && !editIsUnapplied) {
-                    listener.stored(next);
+                    runtime.membershipStored(next);
                 }
             });
         }

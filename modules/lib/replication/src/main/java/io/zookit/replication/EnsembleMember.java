@@ -1,82 +1,104 @@
 package io.zookit.replication;
 
+import io.zookit.model.Check;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.spi.consensus.LeaseMessages;
+import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
+import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.ReplicaEvent;
+import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.JoinFailure;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.MembershipRules;
+import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.Wait;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.LearnerCounts;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.MembershipStatus;
 import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.StoredState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs this server as a member of an ensemble, by connecting the Zab state machine (the node) to the storage, the peer connections and the
- * replica. Only the member's event loop calls the node:
+ * replica. Only the event loop of the {@link MemberRuntime} calls the node:
  *
  * <ul>
- *   <li>The replica calls {@link #propose}, {@link #logged} and {@link #handle}, which queue their events on that loop.
- *   <li>The peer connections run on the loop, and call {@link #received} and {@link #dispatch}.
- *   <li>The node's effects leave through {@link EffectDispatcher} and {@link StorageBridge}.
+ *   <li>The methods of {@link EnsembleConsensus} are thread-safe, because they queue their events on that loop.
+ *   <li>The runtime calls the other methods on the loop, which runs only after {@link #start}.
  * </ul>
  *
- * <p>The two subclasses, of the plugin and of the simulator, differ in their {@link MemberParts}: the event loop, the connections, the clock
- * and the randomness.
+ * <p>{@link Driver} carries out the node's effects, except for those on the storage, which go to {@link StorageBridge}.
  */
-public abstract class EnsembleMember implements EnsembleConsensus {
+public final class EnsembleMember implements EnsembleConsensus {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
+
+    /** A refused server retries every few seconds. */
+    private static final long DUPLICATE_WARNING_INTERVAL_MILLIS = 60_000;
 
     private final MemberSettings settings;
-    private final LatestMembershipStatus status;
+    private final MemberRuntime runtime;
+    private final ServerClock clock;
+    private final RandomGenerator random;
+    private final MissingData missingData;
     private final MemberChanges changes;
-    private volatile @Nullable Running running;
+
+    private volatile @Nullable Driver driver;
+    private volatile MembershipStatus status;
+    private volatile String mode = "looking";
 
     /** The start time of the current event loop cycle, which is precise enough for metrics. */
     private long cycleMillis;
 
-    private boolean outageShared;
-    /** The attributes of the replica. */
-    private Map<String, String> attributes = Map.of();
-
-    private boolean editUnapplied;
-
-    /** The components that exist once the member has started. */
-    private record Running(
-            ZabNode node,
-            EnsembleReplica replica,
-            StorageBridge bridge,
-            StateTransfer transfer,
-            EffectDispatcher dispatcher,
-            ActiveMembers members,
-            LatencyRecorder latencies) {}
-
-    protected EnsembleMember(MemberSettings settings) {
+    /** Creates a member. It does not call the runtime before {@link #start}. */
+    public EnsembleMember(
+            MemberSettings settings,
+            MemberRuntime runtime,
+            ServerClock clock,
+            RandomGenerator random,
+            MissingData missingData) {
         this.settings = settings;
-        this.status = new LatestMembershipStatus(settings.configured());
-        this.changes = new MemberChanges(settings, status);
+        this.runtime = runtime;
+        this.clock = clock;
+        this.random = random;
+        this.missingData = missingData;
+        this.changes = new MemberChanges(settings);
+        this.status = new MembershipStatus(settings.configured(), null, Collections.emptySortedSet());
     }
 
-    /** Returns the member's dependencies, which never change. Thread-safe. */
-    protected abstract MemberParts parts();
-
-    protected final LatestMembershipStatus status() {
-        return status;
+    private Driver driver() {
+        return Objects.requireNonNull(driver, "the member has not started");
     }
+
+    // ---- the calls of the replica, from any thread
 
     /** Loads the stored state and schedules the start of the node on the event loop. */
     @Override
@@ -86,258 +108,65 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                     "this server's pipeline is standalone and cannot be a member of an ensemble; choose"
                             + " plugin.consensus=single");
         }
-        Running started = assemble(replica);
-        running = started;
-        parts().loop().execute(() -> {
-            started.dispatcher().begin(started.node());
-            started.node().start(parts().clock().monotonicMillis());
-        });
-    }
-
-    private Running assemble(EnsembleReplica replica) {
-        StoredHistory history = new StoredHistory(replica.storage());
-        history.finishInstallation();
-        history.recoveredFrom(replica.recoveredSnapshotZxid());
-
-        StorageBridge bridge = new StorageBridge(replica, history, parts().loop(), this::dispatch);
-        StateTransfer transfer = new StateTransfer(
-                replica,
-                history,
-                bridge,
-                parts().links(),
-                settings.zab().limits().linkBytesMax());
-        StoredMembership stored = new StoredMembership(replica.storage(), settings);
-        StoredMembership.Startup recovered = stored.start();
-        Membership active = recovered.active();
-        ActiveMembers members = new ActiveMembers(settings, replica, bridge, stored, parts().listener(), active);
-        EffectDispatcher dispatcher = new EffectDispatcher(replica, parts(), transfer, status, members);
-        ZabNode node = new ZabNode(
-                settings.zab(),
-                active,
-                history.read(emptyVote(), recovered.known(), recovered.undecided()),
-                parts().random().nextLong(),
-                bridge,
-                dispatcher);
-        publish(node, replica.initialAttributes());
-        status.update(node);
-        members.begin();
-        LatencyRecorder latencies = new LatencyRecorder(replica, parts().clock().monotonicMillis());
-        return new Running(node, replica, bridge, transfer, dispatcher, members, latencies);
-    }
-
-    /** Returns the voting policy for the case that this server has no data. */
-    private EmptyVote emptyVote() {
-        if (parts().missingData().isExpected()) {
-            return EmptyVote.ALWAYS;
-        }
-        return settings.autocreate() ? EmptyVote.AMONG_EMPTY : EmptyVote.NEVER;
-    }
-
-    // ---- link events and time; called on the event loop
-
-    private void ifRunning(Consumer<Running> action) {
-        Running member = running;
-        if (member != null) {
-            action.accept(member);
-        }
-    }
-
-    /** Passes an event to the node. Ignored before the member has started. */
-    public void dispatch(Consumer<ZabNode> event) {
-        Running member = running;
-        if (member != null) {
-            event.accept(member.node());
-        }
-    }
-
-    /**
-     * Handles a packet received on a quorum link.
-     *
-     * @param waiting the number of packets queued for sending on that link
-     */
-    public void received(long link, QuorumMessage message, int waiting) {
-        Running member = running;
-        if (member != null) {
-            member.latencies().received(link, message, waiting, cycleMillis);
-            member.node().received(link, message);
-        }
-    }
-
-    /** Handles a quorum link that was closed or could not be established. */
-    public void linkDown(long link) {
-        ifRunning(member -> {
-            member.latencies().down(link);
-            member.node().linkDown(link);
-        });
-    }
-
-    /**
-     * Returns whether received packets are being buffered because the log is being truncated or replaced, or because
-     * the disk is too far behind.
-     */
-    public boolean keepsReceived() {
-        Running member = running;
-        return member != null && member.node().keepsReceived();
-    }
-
-    /** Returns whether a zxid is the last one appended to the log. */
-    public boolean isNewest(long zxid) {
-        Running member = running;
-        return member != null && member.node().lastZxid() == zxid;
-    }
-
-    /** Advances the time. Call before the other events of a cycle. */
-    public void tick(long nowMillis) {
-        cycleMillis = nowMillis;
-        dispatch(node -> node.tick(nowMillis));
-    }
-
-    /** Ends an event loop cycle, after all its events have been handled. */
-    public void endCycle() {
-        Running member = running;
-        if (member != null) {
-            member.bridge().proceed();
-            if (outageShared != member.node().isOutageShared()) {
-                outageShared = !outageShared;
-                member.replica().handle(new ReplicaEvent.OutageShared(outageShared));
-            }
-            if (editUnapplied != member.members().isEditUnapplied()) {
-                editUnapplied = !editUnapplied;
-                publish(member.node(), attributes);
-            }
-            status.update(member.node());
-            member.latencies().checkPhase(member.node(), cycleMillis);
-            member.dispatcher().reportWait(member.node());
-        }
-    }
-
-    /**
-     * Lets the replica (the local server) process the results of a finished cycle. The event loop may already be
-     * running the next one.
-     */
-    public void afterCycle() {
-        ifRunning(member -> member.replica().roundEnded());
-    }
-
-    /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} for never. */
-    public long nextDeadlineMillis() {
-        Running member = running;
-        if (member == null) {
-            return Long.MAX_VALUE;
-        }
-        long next = member.node().nextDeadlineMillis();
-        // Poll, because the log thread does not signal when its queue has capacity again.
-        return member.bridge().isHeldUp() ? Math.min(next, parts().clock().monotonicMillis() + 1) : next;
-    }
-
-    // ---- thread-safe methods
-
-    /** Queues an event for the node on the event loop. */
-    public void submit(Consumer<ZabNode> event) {
-        parts().loop().execute(() -> dispatch(event));
-    }
-
-    /** Stops the replica because the event loop has died from an unexpected exception. */
-    public void broken(Throwable bug) {
-        ifRunning(member ->
-                member.replica().handle(new ReplicaEvent.Stopped("internal error in the consensus protocol: " + bug)));
+        Driver started = new Driver(replica);
+        driver = started;
+        runtime.submit(started::start);
+        runtime.start();
     }
 
     @Override
     public void propose(long zxid, byte[] record) {
         changes.proposes(zxid, record);
-        parts().requests().execute(() -> onPropose(zxid, record));
-    }
-
-    private void onPropose(long zxid, byte[] record) {
-        Running member = running;
-        if (member != null) {
-            member.latencies().proposed(zxid, cycleMillis);
-            member.node().propose(zxid, record);
-        }
+        runtime.submitRequest(() -> driver().propose(zxid, record));
     }
 
     @Override
     public void handle(ConsensusEvent event) {
-        Executor queue = event instanceof ConsensusEvent.Message ? parts().requests() : parts().loop();
-        queue.execute(() -> onEvent(event));
-    }
-
-    /** Processes an event of the replica, on the event loop. */
-    private void onEvent(ConsensusEvent event) {
-        Running member = running;
-        if (member == null) {
-            return;
-        }
-        ZabNode node = member.node();
-        if (event instanceof ConsensusEvent.Forward forward) {
-            ForwardedRequest request = forward.request();
-            node.request(new QuorumMessage.Request(
-                    request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
-        } else if (event instanceof ConsensusEvent.Revalidate check) {
-            node.request(new QuorumMessage.Revalidate(check.sessionId(), check.timeoutMillis()));
-        } else if (event instanceof ConsensusEvent.Touch touch) {
-            node.touched(touch.sessionId(), touch.timeoutMillis());
-        } else if (event instanceof ConsensusEvent.SendRequest send) {
-            node.request(new QuorumMessage.ChannelRequest(
-                    send.request().type(), send.request().body()));
-        } else if (event instanceof ConsensusEvent.Sync sync) {
-            node.respond(linkOf(sync.learner()), new QuorumMessage.Sync());
-        } else if (event instanceof ConsensusEvent.RevalidationResult result) {
-            node.respond(linkOf(result.learner()), new QuorumMessage.Revalidated(result.sessionId(), result.valid()));
-        } else if (event instanceof ConsensusEvent.SendResponse send) {
-            ChannelMessage response = send.response();
-            node.respond(linkOf(send.learner()), new QuorumMessage.ChannelResponse(response.type(), response.body()));
-        } else if (event instanceof ConsensusEvent.StateReloaded) {
-            member.bridge().stateReloaded();
-        } else if (event instanceof ConsensusEvent.SnapshotTaken) {
-            member.transfer().snapshotTaken();
-            member.members().snapshotTaken();
-        } else if (event instanceof ConsensusEvent.DataDiverged) {
-            node.dataDiverged();
+        if (event instanceof ConsensusEvent.Message) {
+            runtime.submitRequest(() -> driver().onEvent(event));
         } else {
-            throw new IllegalStateException("unhandled event: " + event);
+            runtime.submit(() -> driver().onEvent(event));
         }
     }
 
-    private static long linkOf(long learner) {
-        return learner == LOCAL ? ZabEffects.LOCAL : learner;
+    @Override
+    public void roundEnded() {
+        runtime.requestsEnded();
     }
 
     @Override
     public void logged(long zxid) {
-        submit(node -> node.appended(zxid));
+        // The log thread may run the node only if no later append is pending. Otherwise the node could block on a full
+        // log queue, which only the log thread drains.
+        runtime.submitFromLog(() -> node().appended(zxid), () -> node().lastZxid() == zxid);
     }
 
     @Override
     public MembershipAnswer changeMembers(MembershipRequest request, long zxid) {
-        return changes.answer(request, zxid);
+        return changes.answer(request, zxid, status);
     }
 
     @Override
     public void transferLeadership(long target, Consumer<TransferResult> callback) {
-        submit(node ->
-                node.transferLeadership(target, outcome -> callback.accept(TransferResult.valueOf(outcome.name()))));
+        runtime.submit(() ->
+                node().transferLeadership(target, outcome -> callback.accept(TransferResult.valueOf(outcome.name()))));
     }
 
     @Override
     public void publishAttributes(Map<String, String> attributes) {
         SortedMap<String, String> validated = MemberInfo.validate(attributes);
-        submit(node -> publish(node, validated));
+        runtime.submit(() -> driver().publish(validated));
     }
 
-    private void publish(ZabNode node, Map<String, String> replicaAttributes) {
-        attributes = replicaAttributes;
-        Map<String, String> all = new TreeMap<>(replicaAttributes);
-        if (editUnapplied) {
-            all.put(MembershipRules.UNAPPLIED_ATTRIBUTE, "true");
-        }
-        node.publishAttributes(MemberInfo.validate(all));
+    @Override
+    public void observers(boolean reset, Consumer<List<ObserverFacts>> consumer) {
+        runtime.submit(() -> consumer.accept(runtime.links().observers(node().syncedObservers(), reset)));
     }
 
     @Override
     public void facts(Consumer<EnsembleFacts> consumer) {
-        submit(node -> {
+        runtime.submit(() -> {
+            ZabNode node = node();
             LearnerCounts counts = node.learnerCounts();
             consumer.accept(new EnsembleFacts(
                     node.membership().voters().size(),
@@ -358,7 +187,459 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     @Override
     public String mode() {
-        Running member = running;
-        return member == null ? "looking" : member.dispatcher().mode();
+        return mode;
+    }
+
+    @Override
+    public List<String> joinProblems() {
+        return runtime.joinProblems();
+    }
+
+    /** Must not be called on a thread of the consensus, for example in response to {@link ReplicaEvent.Stopped}. */
+    @Override
+    public void close() {
+        runtime.close();
+    }
+
+    // ---- the calls of the runtime, on the event loop
+
+    /** Returns the latest known membership and its synchronized members, or the configured one before the start. Thread-safe. */
+    public MembershipStatus status() {
+        return status;
+    }
+
+    /** Returns the receiver of the links' events, except for the two that {@link #received} and {@link #linkDown} also measure. */
+    public ZabNode node() {
+        return driver().node;
+    }
+
+    /** Advances the time. Call before the other events of a cycle. */
+    public void tick(long nowMillis) {
+        cycleMillis = nowMillis;
+        node().tick(nowMillis);
+    }
+
+    /**
+     * Handles a packet received on a quorum link.
+     *
+     * @param waiting the number of packets queued for sending on that link
+     */
+    public void received(long link, QuorumMessage message, int waiting) {
+        driver().latencies.received(link, message, waiting, cycleMillis);
+        node().received(link, message);
+    }
+
+    /** Handles a quorum link that was closed or could not be established. */
+    public void linkDown(long link) {
+        driver().latencies.down(link);
+        node().linkDown(link);
+    }
+
+    /** Ends an event loop cycle, after all its events have been handled. */
+    public void endCycle() {
+        driver().endCycle();
+    }
+
+    /** Lets the replica process the results of a finished cycle. The event loop may already be running the next one. */
+    public void afterCycle() {
+        driver().replica.roundEnded();
+    }
+
+    /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} for never. */
+    public long nextDeadlineMillis() {
+        long next = node().nextDeadlineMillis();
+        // Poll, because the log thread does not signal when its queue has capacity again.
+        return driver().bridge.isHeldUp() ? Math.min(next, clock.monotonicMillis() + 1) : next;
+    }
+
+    /** Stops the replica because the event loop has died from an unexpected exception. */
+    public void broken(Throwable bug) {
+        driver().replica.handle(new ReplicaEvent.Stopped("internal error in the consensus protocol: " + bug));
+    }
+
+    /** Passes the replica's events to the node, and the node's effects to the links and the replica. Used by the event loop. */
+    private final class Driver implements ZabEffects {
+        private final EnsembleReplica replica;
+        private final MemberLinks links = runtime.links();
+        private final StorageBridge bridge;
+        private final StateTransfer transfer;
+        private final ActiveMembers members;
+        private final List<Integer> channelTypes;
+        private final ZabNode node;
+        private final LatencyRecorder latencies;
+
+        /** The attributes of the replica. */
+        private Map<String, String> attributes = Map.of();
+
+        private boolean editUnapplied;
+        private boolean outageShared;
+        private String electionCause = "";
+        private long nextDuplicateWarningMillis = Long.MIN_VALUE;
+
+        /** Loads the stored state. */
+        Driver(EnsembleReplica replica) {
+            this.replica = replica;
+            StoredHistory history = new StoredHistory(replica.storage());
+            history.finishInstallation();
+            history.recoveredFrom(replica.recoveredSnapshotZxid());
+
+            bridge = new StorageBridge(replica, history, runtime::submit, event -> event.accept(node()));
+            transfer = new StateTransfer(
+                    replica, history, bridge, links, settings.zab().limits().linkBytesMax());
+            StoredMembership stored = new StoredMembership(replica.storage(), settings);
+            StoredMembership.Startup recovered = stored.start();
+            members = new ActiveMembers(settings, replica, bridge, stored, runtime, recovered.active());
+            channelTypes = replica.channelTypes().stream()
+                    .filter(type -> type != LeaseMessages.TYPE)
+                    .sorted()
+                    .toList();
+            Check.state(
+                    channelTypes.stream().allMatch(QuorumMessage.ChannelRequest::isType),
+                    "a channel type is not an even number from 2000 to 2998");
+            StoredState state = history.read(emptyVote(), recovered.known(), recovered.undecided());
+            node = new ZabNode(settings.zab(), recovered.active(), state, random.nextLong(), bridge, this);
+            latencies = new LatencyRecorder(replica, clock.monotonicMillis());
+            publish(replica.initialAttributes());
+            updateStatus();
+            members.begin();
+        }
+
+        /** Returns the voting policy for the case that this server has no data. */
+        private EmptyVote emptyVote() {
+            if (missingData.isExpected()) {
+                return EmptyVote.ALWAYS;
+            }
+            return settings.autocreate() ? EmptyVote.AMONG_EMPTY : EmptyVote.NEVER;
+        }
+
+        // ---- the events
+
+        void start() {
+            updateStatus();
+            replica.handle(new ReplicaEvent.MembershipChanged(node.membership().text()));
+            node.start(clock.monotonicMillis());
+        }
+
+        void propose(long zxid, byte[] record) {
+            latencies.proposed(zxid, cycleMillis);
+            node.propose(zxid, record);
+        }
+
+        void onEvent(ConsensusEvent event) {
+            if (event instanceof ConsensusEvent.Forward forward) {
+                ForwardedRequest request = forward.request();
+                node.request(new QuorumMessage.Request(
+                        request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
+            } else if (event instanceof ConsensusEvent.Revalidate check) {
+                node.request(new QuorumMessage.Revalidate(check.sessionId(), check.timeoutMillis()));
+            } else if (event instanceof ConsensusEvent.Touch touch) {
+                node.touched(touch.sessionId(), touch.timeoutMillis());
+            } else if (event instanceof ConsensusEvent.SendRequest send) {
+                node.request(new QuorumMessage.ChannelRequest(
+                        send.request().type(), send.request().body()));
+            } else if (event instanceof ConsensusEvent.Sync sync) {
+                node.respond(linkOf(sync.learner()), new QuorumMessage.Sync());
+            } else if (event instanceof ConsensusEvent.RevalidationResult result) {
+                node.respond(
+                        linkOf(result.learner()), new QuorumMessage.Revalidated(result.sessionId(), result.valid()));
+            } else if (event instanceof ConsensusEvent.SendResponse send) {
+                ChannelMessage response = send.response();
+                node.respond(
+                        linkOf(send.learner()), new QuorumMessage.ChannelResponse(response.type(), response.body()));
+            } else if (event instanceof ConsensusEvent.StateReloaded) {
+                bridge.stateReloaded();
+            } else if (event instanceof ConsensusEvent.SnapshotTaken) {
+                transfer.snapshotTaken();
+                members.snapshotTaken();
+            } else if (event instanceof ConsensusEvent.DataDiverged) {
+                node.dataDiverged();
+            } else {
+                throw new IllegalStateException("unhandled event: " + event);
+            }
+        }
+
+        private static long linkOf(long learner) {
+            return learner == EnsembleConsensus.LOCAL ? ZabEffects.LOCAL : learner;
+        }
+
+        void publish(Map<String, String> replicaAttributes) {
+            attributes = replicaAttributes;
+            Map<String, String> all = new TreeMap<>(replicaAttributes);
+            if (editUnapplied) {
+                all.put(MembershipRules.UNAPPLIED_ATTRIBUTE, "true");
+            }
+            node.publishAttributes(MemberInfo.validate(all));
+        }
+
+        void endCycle() {
+            bridge.proceed();
+            if (outageShared != node.isOutageShared()) {
+                outageShared = !outageShared;
+                replica.handle(new ReplicaEvent.OutageShared(outageShared));
+            }
+            if (editUnapplied != members.isEditUnapplied()) {
+                editUnapplied = !editUnapplied;
+                publish(attributes);
+            }
+            updateStatus();
+            latencies.checkPhase(node, cycleMillis);
+            Wait wait = node.pollWait(electionCause).orElse(null);
+            if (wait != null) {
+                replica.handle(new ReplicaEvent.Waiting(wait.reason().code(), wait.detail(), wait.logDetail(), JoinFailure.code(wait.joinFailure())));
+            }
+        }
+
+        /** Publishes the ensemble status. Called before any notification whose listener may query the membership. */
+        private void updateStatus() {
+            MembershipStatus next = node.status();
+            if (next != status) {
+                status = next;
+            }
+        }
+
+        // ---- the effects on the links
+
+        @Override
+        public void sendVote(long serverId, ElectionNotification vote) {
+            runtime.votes().send(serverId, vote);
+        }
+
+        @Override
+        public void connectElection(long serverId) {
+            updateStatus();
+            runtime.votes().connect(serverId);
+        }
+
+        @Override
+        public void connectLeader(long link, long serverId) {
+            updateStatus();
+            links.connectLeader(link, serverId);
+        }
+
+        @Override
+        public void connectObserverMaster(long link, long serverId) {
+            updateStatus();
+            LOG.info("Connecting to the observer master, server {}", serverId);
+            links.connectObserverMaster(link, serverId);
+        }
+
+        @Override
+        public void send(long link, QuorumMessage message) {
+            if (message instanceof QuorumMessage.Diff) {
+                replica.measured("diff_count", "", 1);
+            }
+            links.send(link, message);
+        }
+
+        @Override
+        public void closeLink(long link, String reason) {
+            links.close(link, reason);
+        }
+
+        @Override
+        public void sendLog(long link, long afterZxid, long throughZxid) {
+            transfer.sendLog(link, afterZxid, throughZxid);
+        }
+
+        @Override
+        public void sendSnapshot(long link, long atLeastZxid, boolean blocks) {
+            replica.measured("snap_count", "", 1);
+            transfer.sendSnapshot(link, atLeastZxid, blocks);
+        }
+
+        @Override
+        public void installSnapshot(long link, long zxid) {
+            transfer.receiveSnapshot(link, zxid);
+        }
+
+        // ---- the effects on the replica
+
+        @Override
+        public void commit(long zxid) {
+            updateStatus();
+            replica.committed(zxid);
+        }
+
+        @Override
+        public void replay(long zxid) {
+            replica.handle(new ReplicaEvent.Replay(zxid));
+        }
+
+        @Override
+        public void roleChanged(PeerState state, long epoch, long leader) {
+            Role role =
+                    switch (state) {
+                        case LOOKING -> Role.LOOKING;
+                        case FOLLOWING -> Role.FOLLOWING;
+                        case LEADING -> Role.LEADING;
+                        case OBSERVING -> Role.OBSERVING;
+                    };
+            mode = switch (role) {
+                case LOOKING -> "looking";
+                case FOLLOWING -> "follower";
+                case LEADING -> "leader";
+                case OBSERVING -> "observer";
+            };
+            transfer.roleChanged(role);
+            if (role != Role.LOOKING) {
+                LOG.info("{} in epoch {}, the leader is server {}", mode, epoch, leader);
+                missingData.isOver();
+            }
+            replica.handle(new ReplicaEvent.RoleChanged(role, epoch));
+        }
+
+        @Override
+        public void deliver(long link, QuorumMessage message) {
+            replica.handle(eventOf(link, message));
+        }
+
+        private static ReplicaEvent eventOf(long link, QuorumMessage message) {
+            if (message instanceof QuorumMessage.Request request) {
+                return new ReplicaEvent.Forwarded(
+                        link,
+                        new ForwardedRequest(
+                                request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
+            } else if (message instanceof QuorumMessage.Sync) {
+                return new ReplicaEvent.Synced();
+            } else if (message instanceof QuorumMessage.ChannelRequest request) {
+                return new ReplicaEvent.RequestReceived(link, new ChannelMessage(request.type(), request.body()));
+            } else if (message instanceof QuorumMessage.ChannelResponse response) {
+                return new ReplicaEvent.ResponseReceived(new ChannelMessage(response.type(), response.body()));
+            } else if (message instanceof QuorumMessage.Pong pong) {
+                return new ReplicaEvent.Touched(pong.sessions().stream()
+                        .map(each -> new TouchedSession(each.sessionId(), each.timeoutMillis()))
+                        .toList());
+            } else if (message instanceof QuorumMessage.Revalidate request) {
+                return new ReplicaEvent.RevalidationRequested(link, request.sessionId(), request.timeoutMillis());
+            } else if (message instanceof QuorumMessage.Revalidated response) {
+                return new ReplicaEvent.Revalidated(response.sessionId(), response.valid());
+            } else if (message instanceof QuorumMessage.SessionFencing fencing) {
+                return new ReplicaEvent.FencingEnabled(fencing.previousEpoch(), Set.copyOf(fencing.channelTypes()));
+            }
+            throw new IllegalStateException("not a message for the replica: " + message);
+        }
+
+        @Override
+        public List<Integer> channelTypes() {
+            return channelTypes;
+        }
+
+        @Override
+        public boolean reserveBacklog(long bytes) {
+            return replica.reserveBacklog(bytes);
+        }
+
+        @Override
+        public void membershipChanged(Membership membership) {
+            updateStatus();
+            members.change(membership);
+            replica.handle(new ReplicaEvent.MembershipChanged(membership.text()));
+        }
+
+        @Override
+        public void saveMemberships(KnownMemberships known, Membership active) {
+            members.save(known, active);
+        }
+
+        @Override
+        public void membersReported(List<MemberInfo> states, Membership membership) {
+            List<MemberReport> reports = new ArrayList<>();
+            for (MemberInfo state : states) {
+                reports.add(new MemberReport(
+                        state.serverId(), membership.isVoter(state.serverId()), state.connected(), state.attributes()));
+            }
+            replica.handle(new ReplicaEvent.MembersReported(List.copyOf(reports)));
+        }
+
+        @Override
+        public void electionStarted(String reason) {
+            LOG.info("Looking for a leader: {}", reason);
+            electionCause = reason;
+            replica.handle(new ReplicaEvent.ElectionStarted(reason));
+        }
+
+        @Override
+        public void synchronizationStarted() {
+            replica.handle(new ReplicaEvent.SynchronizationStarted());
+        }
+
+        // ---- the reports for operators
+
+        @Override
+        public void discardsHistoryFor(long serverId) {
+            LOG.warn(
+                    "Discarding this server's transaction log because it conflicts with the log of server {}. No znode data is lost: the discarded log contains only sessions, which will expire",
+                    serverId);
+        }
+
+        @Override
+        public void learnerJoined(long serverId, boolean observer) {
+            LOG.info("{} {} has joined and is synchronized", observer ? "Observer" : "Follower", serverId);
+        }
+
+        @Override
+        public void learnerLeft(long serverId, boolean observer, String reason) {
+            LOG.warn("{} {} has left: {}", observer ? "Observer" : "Follower", serverId, reason);
+        }
+
+        @Override
+        public void duplicateRefused(long serverId, long keptLink, long refusedLink) {
+            long now = clock.monotonicMillis();
+            if (now >= nextDuplicateWarningMillis) {
+                nextDuplicateWarningMillis = now + DUPLICATE_WARNING_INTERVAL_MILLIS;
+                LOG.warn(
+                        "Two running servers have the id {}: keeping the one at {} and refusing the one at {}. Stop one of them, or correct its myid",
+                        serverId,
+                        peer(keptLink),
+                        peer(refusedLink));
+            }
+        }
+
+        @Override
+        public void linkReplaced(long serverId, long oldLink, long newLink) {
+            LOG.info(
+                    "Server {} has connected from {}, and no longer responds at {}",
+                    serverId,
+                    peer(newLink),
+                    peer(oldLink));
+        }
+
+        private Object peer(long link) {
+            TransferLink open = links.transfer(link);
+            return open == null ? "a closed connection" : open.peer();
+        }
+
+        @Override
+        public void heartbeatTimeoutChanged(int timeoutMillis) {
+            if (timeoutMillis == 0) {
+                LOG.info(
+                        "Fast failover is off: a silent leader is replaced after syncLimit. Fast failover requires that every voter has connected"
+                                + " with a consensus.zab.heartbeatTimeout above 0 and below syncLimit, and that no Apache ZooKeeper server is connected");
+            } else {
+                LOG.info("Fast failover is on: a silent leader is replaced after {} ms", timeoutMillis);
+            }
+        }
+
+        @Override
+        public void abstains(long serverId) {
+            replica.handle(new ReplicaEvent.DataIncomplete());
+        }
+
+        @Override
+        public void awaitsRest() {
+            replica.handle(new ReplicaEvent.DataIncomplete());
+        }
+
+        @Override
+        public void keepsHistory(long serverId, String reason) {
+            missingData.isElsewhere(reason);
+        }
+
+        @Override
+        public void stopped(String reason) {
+            LOG.error("This server has stopped participating in the ensemble: {}", reason);
+            mode = "stopped";
+            replica.handle(new ReplicaEvent.Stopped(reason));
+        }
     }
 }

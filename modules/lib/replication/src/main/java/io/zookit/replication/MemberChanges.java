@@ -20,15 +20,13 @@ final class MemberChanges {
 
     private final boolean enabled;
     private final int votersMin;
-    private final LatestMembershipStatus status;
 
     /** The zxid of the last reconfiguration proposed here, or 0. Used only by the state thread. */
     private long proposed;
 
-    MemberChanges(MemberSettings settings, LatestMembershipStatus status) {
+    MemberChanges(MemberSettings settings) {
         this.enabled = settings.zab().reconfigEnabled();
         this.votersMin = settings.standaloneEnabled() ? 2 : 1;
-        this.status = status;
     }
 
     /** Records a proposal if it is a reconfiguration. The state thread calls this for every proposal. */
@@ -41,20 +39,19 @@ final class MemberChanges {
     /**
      * Validates a request, on the state thread. A rejection is logged, because the client receives only an error code.
      */
-    MembershipAnswer answer(MembershipRequest request, long zxid) {
-        MembershipAnswer answer = checked(request, zxid);
+    MembershipAnswer answer(MembershipRequest request, long zxid, MembershipStatus now) {
+        MembershipAnswer answer = checked(request, zxid, now);
         if (answer instanceof MembershipAnswer.Refused refused) {
             LOG.info("Rejected a reconfiguration: {}", refused.reason());
         }
         return answer;
     }
 
-    private MembershipAnswer checked(MembershipRequest request, long zxid) {
+    private MembershipAnswer checked(MembershipRequest request, long zxid, MembershipStatus now) {
         if (!enabled) {
             return new MembershipAnswer.Refused(
                     ErrorCode.RECONFIG_DISABLED, "reconfiguration is disabled; set reconfigEnabled=true to enable it");
         }
-        MembershipStatus now = status.now();
         if (proposed > now.membership().version() && Zxid.epoch(proposed) == Zxid.epoch(zxid)) {
             return new MembershipAnswer.Refused(
                     ErrorCode.RECONFIG_IN_PROGRESS,

@@ -1,7 +1,10 @@
 package io.zookit.replication;
 
+import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,16 @@ public interface MemberLinks {
      * @param reason the reason to log
      */
     void close(long link, String reason);
+
+    /**
+     * Returns the statistics of observers.
+     *
+     * @param serverIds their server ids, by link id
+     * @param reset whether to reset their counters
+     */
+    default List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
+        return List.of();
+    }
 
     /** Returns a link's interface for bulk transfers, or {@code null} if the link is closed. */
     @Nullable

@@ -2,12 +2,11 @@
  * Connects the Zab state machine ({@code io.zookit.zab}) of an ensemble member to its storage, its connections to other
  * servers (links), and the rest of the local server (the replica).
  * <pre>
- * pipeline ──► EnsembleMember ──► ZabNode ──► EffectDispatcher ──► MemberLinks    votes, packets, bulk transfers
- * links    ──►                                       ├──► StorageBridge  log, values, truncation
- * storage  ──►                                       └──► the replica    commits, roles
+ * pipeline ──┐                    ┌──► MemberLinks    votes, packets, bulk transfers
+ * links ─────┼──► EnsembleMember ─┼──► StorageBridge  log, values, truncation
+ * storage ───┘    with a ZabNode  └──► the replica    commits, roles
  * </pre>
- * The links, clock, randomness, name resolution and event loop are injected ({@link io.zookit.replication.MemberParts}). A
- * server implements them with sockets and threads; the simulator derives them from a seed.
+ * The clock, the randomness and the {@link io.zookit.replication.MemberRuntime} with the links and the event loop are injected.
  */
 @NullMarked
 package io.zookit.replication;

@@ -65,7 +65,7 @@ final class ApacheEmulation {
         earlier.addLast(early);
         if (early) {
             world.trace(server.id(), "revalidates early", sessionId, 0);
-            process.member().revalidateEarly(learner, sessionId);
+            process.consensus().revalidateEarly(learner, sessionId);
         }
     }
 

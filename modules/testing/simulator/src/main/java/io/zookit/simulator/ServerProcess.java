@@ -1,8 +1,8 @@
 package io.zookit.simulator;
 
-import io.zookit.replication.MemberParts;
-import io.zookit.replication.MemberSettings;
-import io.zookit.replication.MembershipListener;
+import io.zookit.replication.EnsembleMember;
+import io.zookit.replication.MemberLinks;
+import io.zookit.replication.MemberRuntime;
 import io.zookit.simulator.check.HeldResources;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.ObservedStorage;
@@ -17,7 +17,9 @@ import io.zookit.zab.ZabNode;
 import io.zookit.zab.membership.Membership;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,8 @@ final class ServerProcess implements StorageListener {
     private final ElectionLinks election;
     private final SimulatedQuorumLinks quorum;
     private final ApacheEmulation apache;
-    private final SimulatedConsensus member;
+    private final EnsembleMember member;
+    private final SimulatedConsensus consensus;
     private final Replica replica;
     private final Deque<Runnable> events = new ArrayDeque<>();
     /** The pipeline's requests to the member during the current cycle. */
@@ -87,37 +90,73 @@ final class ServerProcess implements StorageListener {
         quorum = new SimulatedQuorumLinks(world, server, this, random.named("quorum"));
         notifiesCycleEnd = random.named("rounds").coin();
         apache = new ApacheEmulation(world, server, this);
-        member = newMember();
+        member = new EnsembleMember(
+                server.settings(),
+                new SimulatedRuntime(),
+                server.clock(),
+                random.named("member").newRandom(),
+                server.missingData());
+        consensus = new SimulatedConsensus(world, server, this, member);
         replica = new Replica(world, server, this, random.named("replica"));
     }
 
-    private SimulatedConsensus newMember() {
-        MemberSettings settings = server.settings();
-        MemberParts parts = new MemberParts(
-                election,
-                quorum,
-                this::report,
-                this::request,
-                server.clock(),
-                random.named("member").newRandom(),
-                server.missingData(),
-                new MembershipListener() {
-                    @Override
-                    public void changed(Membership before, Membership next) {
-                        world.checkers.members().activated(next);
-                        world.trace(
-                                server.id(),
-                                "members",
-                                next.version(),
-                                next.members().size());
-                    }
+    /** Runs the member's events as those of this process. */
+    private final class SimulatedRuntime implements MemberRuntime {
+        @Override
+        public MemberLinks links() {
+            return quorum;
+        }
 
-                    @Override
-                    public void stored(Membership members) {
-                        // The configuration of a simulated server is never written.
-                    }
-                });
-        return new SimulatedConsensus(world, server, this, settings, parts);
+        @Override
+        public MemberLinks.Votes votes() {
+            return election;
+        }
+
+        @Override
+        public void start() {
+            node = member.node();
+        }
+
+        @Override
+        public void submit(Runnable event) {
+            report(event);
+        }
+
+        @Override
+        public void submitRequest(Runnable event) {
+            request(event);
+        }
+
+        @Override
+        public void requestsEnded() {
+            pipelineRoundEnded();
+        }
+
+        @Override
+        public void submitFromLog(Runnable event, BooleanSupplier mayRunHere) {
+            report(event);
+        }
+
+        @Override
+        public void membershipChanged(Membership before, Membership next) {
+            world.checkers.members().activated(next);
+            world.trace(server.id(), "members", next.version(), next.members().size());
+        }
+
+        @Override
+        public void membershipStored(Membership members) {
+            // The configuration of a simulated server is never written.
+        }
+
+        @Override
+        public List<String> joinProblems() {
+            return List.of();
+        }
+
+        @Override
+        public void close() {
+            // The process owns the event loop and the links.
+        }
     }
 
     /**
@@ -131,7 +170,6 @@ final class ServerProcess implements StorageListener {
             } catch (StorageException failure) {
                 replica.failed("the start", failure);
             }
-            member.dispatch(core -> node = core);
             server.disk().holdBack();
             server.leavesOlderLogs(plugin);
         });
@@ -142,8 +180,13 @@ final class ServerProcess implements StorageListener {
         return Objects.requireNonNull(node, "the process has started");
     }
 
-    SimulatedConsensus member() {
+    EnsembleMember member() {
         return member;
+    }
+
+    /** Returns the member as the pipeline sees it. */
+    SimulatedConsensus consensus() {
+        return consensus;
     }
 
     StoredDataView storage() {
@@ -295,7 +338,7 @@ final class ServerProcess implements StorageListener {
     }
 
     /** Runs the member's pending requests on the pipeline's thread at the end of a cycle, unless the member is busy. */
-    void pipelineRoundEnded() {
+    private void pipelineRoundEnded() {
         while (!requests.isEmpty() && !dead && !ending) {
             Runnable request = requests.removeFirst();
             if (memberWaits || disk.isWorking()) {
@@ -380,7 +423,9 @@ final class ServerProcess implements StorageListener {
             return;
         }
         long now = nowMillis();
-        long in = Math.max(0, Math.min(member.nextDeadlineMillis() - now, WAKE_MILLIS_MAX));
+        // A process whose startup has failed has no node.
+        long deadline = node == null ? Long.MAX_VALUE : member.nextDeadlineMillis();
+        long in = Math.max(0, Math.min(deadline - now, WAKE_MILLIS_MAX));
         // The extra millisecond covers the skew between the server's clock and true time.
         long at = world.agenda.nowMicros() + (in + 1) * 1000;
         if (at < wakeMicros) {

@@ -3,50 +3,46 @@ package io.zookit.simulator;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.replication.EnsembleMember;
-import io.zookit.replication.MemberParts;
-import io.zookit.replication.MemberSettings;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.spi.consensus.ConsensusEvent;
+import io.zookit.spi.consensus.EnsembleConsensus;
+import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Intercepts the calls from a server's request pipeline to its ZAB implementation, and reports them to the event trace
  * and the invariant checkers.
  */
-final class SimulatedConsensus extends EnsembleMember {
+final class SimulatedConsensus implements EnsembleConsensus {
     private final World world;
     private final SimulatedServer server;
     private final ServerProcess process;
-    private final MemberParts parts;
+    private final EnsembleMember shipped;
     private @Nullable ObservedReplica replica;
 
-    SimulatedConsensus(
-            World world, SimulatedServer server, ServerProcess process, MemberSettings settings, MemberParts parts) {
-        super(settings);
+    SimulatedConsensus(World world, SimulatedServer server, ServerProcess process, EnsembleMember shipped) {
         this.world = world;
         this.server = server;
         this.process = process;
-        this.parts = parts;
-    }
-
-    @Override
-    protected MemberParts parts() {
-        return parts;
+        this.shipped = shipped;
     }
 
     @Override
     public void start(Replica started, long lastZxid) {
         replica = new ObservedReplica(world, server, process, (EnsembleReplica) started);
         process.repair().start(this::takeSnapshot);
-        super.start(replica, lastZxid);
+        shipped.start(replica, lastZxid);
     }
 
     void takeSnapshot(long atLeastZxid) {
@@ -64,7 +60,7 @@ final class SimulatedConsensus extends EnsembleMember {
         } else if (event instanceof ConsensusEvent.StateReloaded) {
             process.report(() -> process.replica().reloaded());
         }
-        super.handle(event);
+        shipped.handle(event);
     }
 
     @Override
@@ -80,23 +76,23 @@ final class SimulatedConsensus extends EnsembleMember {
         if (proposed.txn() instanceof Txn.CloseSession && proposed.header().cxid() == 0) {
             process.replica().expiry().ends(proposed.header().sessionId());
         }
-        super.propose(zxid, record);
+        shipped.propose(zxid, record);
     }
 
     @Override
     public void logged(long zxid) {
         process.report(() -> process.logged(zxid));
-        super.logged(zxid);
+        shipped.logged(zxid);
     }
 
     /** Accepts a revalidation ahead of the pipeline, as an Apache leader does. */
     void revalidateEarly(long learner, long sessionId) {
-        super.handle(new ConsensusEvent.RevalidationResult(learner, sessionId, true));
+        shipped.handle(new ConsensusEvent.RevalidationResult(learner, sessionId, true));
     }
 
     @Override
     public MembershipAnswer changeMembers(MembershipRequest request, long zxid) {
-        MembershipAnswer answer = super.changeMembers(request, zxid);
+        MembershipAnswer answer = shipped.changeMembers(request, zxid);
         if (answer instanceof MembershipAnswer.Refused refused) {
             world.trace(server.id(), "reconfiguration refused", refused.error().code(), 0);
         }
@@ -104,12 +100,37 @@ final class SimulatedConsensus extends EnsembleMember {
     }
 
     @Override
+    public void transferLeadership(long target, Consumer<TransferResult> callback) {
+        shipped.transferLeadership(target, callback);
+    }
+
+    @Override
+    public void publishAttributes(Map<String, String> attributes) {
+        shipped.publishAttributes(attributes);
+    }
+
+    @Override
+    public void facts(Consumer<EnsembleFacts> consumer) {
+        shipped.facts(consumer);
+    }
+
+    @Override
+    public boolean supportsRepair() {
+        return shipped.supportsRepair();
+    }
+
+    @Override
+    public String mode() {
+        return shipped.mode();
+    }
+
+    @Override
     public void roundEnded() {
-        process.pipelineRoundEnded();
+        shipped.roundEnded();
     }
 
     @Override
     public void close() {
-        // The process owns the event loop and the links.
+        shipped.close();
     }
 }

@@ -223,7 +223,7 @@ final class ScriptedCluster {
     /** Makes a running server write a snapshot of its whole log. */
     void takeSnapshot(long id) {
         long zxid = loggedZxid(id);
-        process(id).enter(() -> process(id).member().takeSnapshot(zxid));
+        process(id).enter(() -> process(id).consensus().takeSnapshot(zxid));
         await("the snapshot is stored", () -> world.server(id).storage().snapshotZxid() == zxid);
     }
 

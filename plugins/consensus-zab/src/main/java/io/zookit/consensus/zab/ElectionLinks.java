@@ -104,7 +104,7 @@ final class ElectionLinks implements MemberLinks.Votes {
         ElectionLink previous = links.remove(serverId);
         if (previous != null) {
             previous.close();
-            member.dispatch(node -> node.electionLinkDown(serverId));
+            member.node().electionLinkDown(serverId);
         }
     }
 
@@ -330,7 +330,7 @@ final class ElectionLinks implements MemberLinks.Votes {
             if (previous != null) {
                 previous.close();
             }
-            member.dispatch(node -> node.electionLinkUp(serverId));
+            member.node().electionLinkUp(serverId);
             // If one server is reachable, the others may be reachable too.
             dialing.values().forEach(Dial::retryNow);
         });
@@ -342,13 +342,13 @@ final class ElectionLinks implements MemberLinks.Votes {
             if (!settings.isShadow()) {
                 comparison.compare(peerAddresses.status().membership(), link.serverId(), vote.config());
             }
-            member.dispatch(node -> node.voteReceived(link.serverId(), vote));
+            member.node().voteReceived(link.serverId(), vote);
         }
     }
 
     private void onLinkClosed(ElectionLink link) {
         if (links.remove(link.serverId(), link)) {
-            member.dispatch(node -> node.electionLinkDown(link.serverId()));
+            member.node().electionLinkDown(link.serverId());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.consensus.zab.Sockets.Target;
-import io.zookit.replication.LatestMembershipStatus;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.MembershipStatus;
@@ -10,16 +9,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the addresses of servers in the latest known membership. Thread-safe. */
 final class PeerAddresses {
     private final EnsembleSettings settings;
-    private final LatestMembershipStatus status;
+    private final Supplier<MembershipStatus> status;
     private final PeerResolver resolver = new PeerResolver(InetAddress::getByName, this::hosts);
 
-    PeerAddresses(EnsembleSettings settings, LatestMembershipStatus status) {
+    PeerAddresses(EnsembleSettings settings, Supplier<MembershipStatus> status) {
         this.settings = settings;
         this.status = status;
     }
@@ -29,7 +29,7 @@ final class PeerAddresses {
     }
 
     MembershipStatus status() {
-        return status.now();
+        return status.get();
     }
 
     /** Returns a server's election addresses, the preferred one first; empty for an unknown server. */
@@ -52,7 +52,7 @@ final class PeerAddresses {
      * reconfiguration the server may be listening on either.
      */
     private List<Target> targets(long serverId, ToIntFunction<ServerLine.Address> port) {
-        MembershipStatus now = status.now();
+        MembershipStatus now = status.get();
         Membership proposed = now.proposed();
         Set<Target> targets = new LinkedHashSet<>();
         add(targets, now.membership().member(serverId), port);
@@ -76,7 +76,7 @@ final class PeerAddresses {
 
     /** Returns the hosts of the active, the proposed and the configured membership. */
     List<String> hosts() {
-        MembershipStatus now = status.now();
+        MembershipStatus now = status.get();
         Set<String> hosts = new LinkedHashSet<>();
         addHosts(hosts, now.membership());
         addHosts(hosts, now.proposed());
@@ -103,7 +103,7 @@ final class PeerAddresses {
     /** Returns this server's entry in the active membership, or in its configuration if it is not a member. */
     @Nullable
     ServerLine self() {
-        ServerLine self = status.now().membership().member(settings.serverId());
+        ServerLine self = status.get().membership().member(settings.serverId());
         return self != null ? self : settings.membership().member(settings.serverId());
     }
 

@@ -87,13 +87,8 @@ final class QuorumLinks implements MemberLinks {
         return links.get(linkId);
     }
 
-    /**
-     * Returns the statistics of observers.
-     *
-     * @param serverIds their server ids, by link id
-     * @param reset whether to reset their counters
-     */
-    List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
+    @Override
+    public List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
         List<ObserverFacts> all = new ArrayList<>();
         serverIds.forEach((linkId, serverId) -> {
             QuorumLink link = links.get(linkId);
@@ -200,7 +195,7 @@ final class QuorumLinks implements MemberLinks {
         if (dialing.remove(linkId) == null) {
             stream.close();
         } else if (startLink(linkId, stream)) {
-            member.dispatch(node -> node.leaderLinkUp(linkId));
+            member.node().leaderLinkUp(linkId);
         } else {
             member.linkDown(linkId);
         }
@@ -237,7 +232,7 @@ final class QuorumLinks implements MemberLinks {
             stream.close();
         } else if (startLink(linkId, stream)) {
             lastLearnerLinkId = linkId;
-            member.dispatch(node -> node.learnerLinkUp(linkId));
+            member.node().learnerLinkUp(linkId);
         }
     }
 
@@ -294,7 +289,7 @@ final class QuorumLinks implements MemberLinks {
             long now = clock.monotonicMillis();
             if (now >= dueMillis) {
                 dueMillis = now + INTERVAL_MILLIS;
-                loop.enqueue(() -> member.dispatch(node -> node.receiving(linkId)));
+                loop.enqueue(() -> member.node().receiving(linkId));
             }
         }
     }
@@ -303,7 +298,7 @@ final class QuorumLinks implements MemberLinks {
         for (QuorumMessage message : packets.messages()) {
             member.received(link.name(), message, link.waiting());
         }
-        link.handled(packets, member.keepsReceived());
+        link.handled(packets, member.node().keepsReceived());
     }
 
     private void onLinkClosed(QuorumLink link) {
@@ -338,7 +333,7 @@ final class QuorumLinks implements MemberLinks {
     /** Flushes the output of a cycle, releases processed input, and closes overdue links. */
     void endCycle() {
         links.values().forEach(QuorumLink::endCycle);
-        if (!member.keepsReceived()) {
+        if (!member.node().keepsReceived()) {
             links.values().forEach(QuorumLink::keptAreHandled);
         }
         if (!closeDeadlines.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.consensus.Consensus;
@@ -31,7 +32,8 @@ public final class ZabConsensusProvider implements ConsensusProvider {
 
     @Override
     public Consensus create(PluginContext context) {
-        return new ZabConsensus(
-                context, EnsembleSettings.of(context), KeepAliveSockets.of(context.peerSockets(), context.settings()));
+        EnsembleSettings settings = EnsembleSettings.of(context);
+        PeerSockets sockets = KeepAliveSockets.of(context.peerSockets(), context.settings());
+        return new SocketRuntime(context, settings, sockets).member();
     }
 }

@@ -3,10 +3,10 @@ package io.zookit.consensus.zab;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.replication.LatestMembershipStatus;
 import io.zookit.spi.PeerSockets;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.wire.ServerLine;
+import io.zookit.zab.membership.MembershipStatus;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -36,7 +37,7 @@ class PortListenersTest {
             Map.of("members", "server.1=192.0.2.1:1:2|192.0.2.2:1:2", "serverId", "1", "electionPortBindRetry", "1")));
     private final PortListeners listeners = new PortListeners(
             settings,
-            new PeerAddresses(settings, new LatestMembershipStatus(settings.membership())),
+            new PeerAddresses(settings, () -> new MembershipStatus(settings.membership(), null, new TreeSet<>())),
             new LoopbackSockets(),
             Optional.empty(),
             threads,

@@ -7,6 +7,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
+import io.zookit.replication.EnsembleMember;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleReplica;
@@ -44,7 +45,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
 
     private final Storage storage;
     private final ServerSurroundings surroundings;
-    private final ZabConsensus consensus;
+    private final EnsembleMember consensus;
     private final LogThread log;
     private final Thread logThread;
     private final Map<Long, Integer> sessions = new TreeMap<>();
@@ -67,7 +68,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         this.storage = storage;
         this.surroundings = surroundings;
         storage.open();
-        consensus = new ZabConsensus(surroundings, EnsembleSettings.of(surroundings), sockets);
+        consensus = new SocketRuntime(surroundings, EnsembleSettings.of(surroundings), sockets).member();
         log = new LogThread(storage.log(), consensus::logged);
         logThread = surroundings.threads("log").newThread(log);
         recover();
@@ -78,7 +79,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         consensus.start(this, applied);
     }
 
-    ZabConsensus consensus() {
+    EnsembleMember consensus() {
         return consensus;
     }
 

@@ -133,7 +133,7 @@ final class MemberMutants {
                     Mutant.LINK_OF_FORMER_LEADER_KEPT,
                     List.of(new Edit(
                             REPLICATION,
-                            "EffectDispatcher",
+                            "EnsembleMember",
                             "links.close(link, reason);",
                             "if (link > 0) {\n            links.close(link, reason);\n        }"))),
             entry(
