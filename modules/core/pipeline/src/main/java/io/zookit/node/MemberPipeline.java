@@ -379,7 +379,9 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
             forwarder.logged(proposed.zxid(), proposed.record());
         } else if (event instanceof Synced) {
             apply.applyUpTo(committedZxid);
-            forwarder.synced();
+            if (forwarder.synced()) {
+                retention.firstSyncCompleted();
+            }
         } else if (event instanceof Touched touched) {
             owners.touched(touched.sessions());
         } else if (event instanceof RevalidationRequested check) {
@@ -397,7 +399,9 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
             // A shadow sends no request to the leader.
             channel.opened(sessions.isShadow() ? Set.of() : fencing.channelTypes());
         } else if (event instanceof RoleChanged change && change.role() == Role.LOOKING) {
-            roles.end(committedZxid, commit.loggedZxid(), () -> roleEnded = true);
+            roles.end(committedZxid, commit.loggedZxid());
+            roleEnded = true;
+            roles.awaitLeader();
         } else if (event instanceof RoleChanged change) {
             beginRole(change.role(), change.epoch(), committedZxid);
         } else if (event instanceof Reload) {

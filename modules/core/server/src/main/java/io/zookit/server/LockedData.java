@@ -36,8 +36,7 @@ record LockedData(DataDirectory directory, DirectoryStorageLocation location, Da
     static LockedData open(ValidatedServer server, ClosingStack running) {
         Config config = server.config();
         Plugins plugins = server.plugins();
-        IntegrityOptions options = IntegritySettings.of(
-                config, plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair());
+        IntegrityOptions options = IntegritySettings.of(config, plugins.consensus() instanceof EnsembleConsensus);
         DataDirectory directory = new DataDirectory(config, plugins.loaded());
         DirectoryStorageLocation location = new DirectoryStorageLocation(
                 directory,

@@ -181,11 +181,6 @@ public final class EnsembleMember implements EnsembleConsensus {
     }
 
     @Override
-    public boolean supportsRepair() {
-        return true;
-    }
-
-    @Override
     public String mode() {
         return mode;
     }
@@ -385,7 +380,8 @@ public final class EnsembleMember implements EnsembleConsensus {
             latencies.checkPhase(node, cycleMillis);
             Wait wait = node.pollWait(electionCause).orElse(null);
             if (wait != null) {
-                replica.handle(new ReplicaEvent.Waiting(wait.reason().code(), wait.detail(), wait.logDetail(), JoinFailure.code(wait.joinFailure())));
+                replica.handle(new ReplicaEvent.Waiting(
+                        wait.reason().code(), wait.detail(), wait.logDetail(), JoinFailure.code(wait.joinFailure())));
             }
         }
 

@@ -26,9 +26,7 @@ public interface MemberLinks {
     void connectLeader(long link, long serverId);
 
     /** Connects to the port on which a follower serves observers. */
-    default void connectObserverMaster(long link, long serverId) {
-        connectLeader(link, serverId);
-    }
+    void connectObserverMaster(long link, long serverId);
 
     /** Sends a packet if the link is open. */
     void send(long link, QuorumMessage message);
@@ -46,9 +44,7 @@ public interface MemberLinks {
      * @param serverIds their server ids, by link id
      * @param reset whether to reset their counters
      */
-    default List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
-        return List.of();
-    }
+    List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset);
 
     /** Returns a link's interface for bulk transfers, or {@code null} if the link is closed. */
     @Nullable

@@ -7,9 +7,13 @@ import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
+import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.TransferResult;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -99,4 +103,20 @@ final class SingleVoterConsensus implements EnsembleConsensus {
     private static AssertionError noLearner() {
         return new AssertionError("only the leader is simulated");
     }
+
+    @Override
+    public void transferLeadership(long target, Consumer<TransferResult> callback) {
+        callback.accept(TransferResult.UNSUPPORTED);
+    }
+
+    @Override
+    public void publishAttributes(Map<String, String> attributes) {}
+
+    @Override
+    public void observers(boolean reset, Consumer<List<ObserverFacts>> consumer) {
+        consumer.accept(List.of());
+    }
+
+    @Override
+    public void roundEnded() {}
 }

@@ -10,11 +10,13 @@ import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
+import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -115,8 +117,8 @@ final class SimulatedConsensus implements EnsembleConsensus {
     }
 
     @Override
-    public boolean supportsRepair() {
-        return shipped.supportsRepair();
+    public void observers(boolean reset, Consumer<List<ObserverFacts>> consumer) {
+        shipped.observers(reset, consumer);
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.zookit.simulator;
 import io.zookit.replication.MemberLinks;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.simulator.world.SimulatedConnection;
+import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.wire.QuorumMessage;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -125,5 +127,15 @@ final class SimulatedQuorumLinks implements MemberLinks {
     void die(boolean powerIsLost) {
         wires.values().forEach(wire -> wire.die(powerIsLost));
         wires.clear();
+    }
+
+    @Override
+    public void connectObserverMaster(long link, long serverId) {
+        connectLeader(link, serverId);
+    }
+
+    @Override
+    public List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
+        return List.of();
     }
 }

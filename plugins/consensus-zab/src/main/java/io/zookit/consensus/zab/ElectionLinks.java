@@ -82,11 +82,6 @@ final class ElectionLinks implements MemberLinks.Votes {
         this.comparison = new MemberComparison(LOG::error);
     }
 
-    /** Closes the link to a member whose address has changed. */
-    void moved(long serverId) {
-        drop(serverId);
-    }
-
     /** Learns the address of a member that is new or has restarted. This server may not dial it until it leads, when DNS may be down. */
     void lookUp(long serverId) {
         try {

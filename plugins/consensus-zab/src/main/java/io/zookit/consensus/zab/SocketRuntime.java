@@ -197,7 +197,7 @@ final class SocketRuntime implements MemberRuntime, EventLoop.Handler {
             if (same == null) {
                 loop.submit(() -> elections.lookUp(each.id()));
             } else if (!same.addresses().equals(each.addresses())) {
-                loop.submit(() -> elections.moved(each.id()));
+                loop.submit(() -> elections.drop(each.id()));
             }
         }
         listen(LOG::error);

@@ -36,6 +36,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -336,4 +338,58 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         }
         storage.close();
     }
+
+    @Override
+    public long recoveredSnapshotZxid() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean hasLogRoom() {
+        return true;
+    }
+
+    @Override
+    public boolean reserveBacklog(long bytes) {
+        return bytes == 0;
+    }
+
+    @Override
+    public void inBackground(Runnable work) {
+        afterLog(work);
+    }
+
+    @Override
+    public void storageFailed() {}
+
+    @Override
+    public Optional<SnapshotWriter> preload(long zxid) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<Integer> channelTypes() {
+        return Set.of(LeaseMessages.TYPE);
+    }
+
+    @Override
+    public Map<String, String> initialAttributes() {
+        return Map.of();
+    }
+
+    @Override
+    public boolean maySetDataAside() {
+        return false;
+    }
+
+    @Override
+    public void setDataAside() {
+        throw new IllegalStateException("this replica cannot move its data away for a repair");
+    }
+
+    @Override
+    public void measured(String metric, String key, long value) {}
+
+    @Override
+    public void roundEnded() {}
 }

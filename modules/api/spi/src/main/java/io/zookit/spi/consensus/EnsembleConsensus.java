@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * write to the leader as a {@link ConsensusEvent.Forward}, and receives the write back as a transaction with the same session id and
  * cxid.
  *
+ * <p>A member with damaged data starts with an empty storage whose value {@code unsynced} is {@code damaged}. The consensus must then neither
+ * vote nor store any history until it has called {@link EnsembleReplica#setDataAside}.
+ *
  * <p>The methods neither block nor fail. If the server's role has changed so that a call no longer applies, the call is
  * ignored. The caller is notified of the change through {@link ReplicaEvent.RoleChanged}. The methods are thread-safe unless
  * documented otherwise.
@@ -57,9 +60,7 @@ public interface EnsembleConsensus extends Consensus {
      * @param target the server id of the new leader
      * @param callback called once, on a thread of the consensus, unless the consensus has stopped; must not block
      */
-    default void transferLeadership(long target, Consumer<TransferResult> callback) {
-        callback.accept(TransferResult.UNSUPPORTED);
-    }
+    void transferLeadership(long target, Consumer<TransferResult> callback);
 
     /**
      * Replaces the attributes of this server, such as its heap size, which all members receive through {@link ReplicaEvent.MembersReported}.
@@ -67,7 +68,7 @@ public interface EnsembleConsensus extends Consensus {
      *
      * @param attributes at most 64 entries, with keys and values of at most 256 characters
      */
-    default void publishAttributes(Map<String, String> attributes) {}
+    void publishAttributes(Map<String, String> attributes);
 
     /**
      * Reports the status of the ensemble for monitoring. Nothing is reported after the consensus has stopped.
@@ -77,14 +78,11 @@ public interface EnsembleConsensus extends Consensus {
     void facts(Consumer<EnsembleFacts> consumer);
 
     /**
-     * Reports the observers connected to this server, in the same way as {@link #facts}. The default implementation
-     * reports none.
+     * Reports the observers connected to this server, in the same way as {@link #facts}.
      *
      * @param reset whether to reset each observer's counters after reporting them
      */
-    default void observers(boolean reset, Consumer<List<ObserverFacts>> consumer) {
-        consumer.accept(List.of());
-    }
+    void observers(boolean reset, Consumer<List<ObserverFacts>> consumer);
 
     /**
      * Reports the end of a replica cycle (one batch of the replica's work). The consensus may process the proposals and the {@linkplain
@@ -94,14 +92,5 @@ public interface EnsembleConsensus extends Consensus {
      * <p>A replica that uses this method must call it after every cycle, and must propose and send messages only within a cycle. If the
      * replica never calls it, the consensus wakes one of its own threads.
      */
-    default void roundEnded() {}
-
-    /**
-     * Returns whether this consensus can repair a member. If so, a member with damaged data starts with an empty storage
-     * whose value {@code unsynced} is {@code damaged}. The consensus must then neither vote nor store any history until it has
-     * called {@link EnsembleReplica#setDataAside}. Otherwise damaged data stops the startup.
-     */
-    default boolean supportsRepair() {
-        return false;
-    }
+    void roundEnded();
 }

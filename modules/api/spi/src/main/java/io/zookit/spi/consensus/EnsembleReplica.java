@@ -32,19 +32,15 @@ public interface EnsembleReplica extends Replica {
 
     /**
      * Returns the zxid of the snapshot that was loaded at startup, or 0 if there was none. Newer snapshots were damaged, and
-     * the log after this zxid was complete. The default, {@link Long#MAX_VALUE}, means the newest snapshot.
+     * the log after this zxid was complete. {@link Long#MAX_VALUE} means the newest snapshot.
      */
-    default long recoveredSnapshotZxid() {
-        return Long.MAX_VALUE;
-    }
+    long recoveredSnapshotZxid();
 
     /**
      * Returns whether {@link #log} and {@link #afterLog} would accept a call without blocking. By checking this, a
      * consensus can continue its other work while the disk is stalled.
      */
-    default boolean hasLogRoom() {
-        return true;
-    }
+    boolean hasLogRoom();
 
     /**
      * Sets the heap of the transactions that a leader may queue for lagging learners in addition to its {@linkplain
@@ -54,9 +50,7 @@ public interface EnsembleReplica extends Replica {
      * @return false, without a change, if the total does not fit and is not a decrease. Repeat the call periodically, because
      *     clients may need the memory
      */
-    default boolean reserveBacklog(long bytes) {
-        return bytes == 0;
-    }
+    boolean reserveBacklog(long bytes);
 
     /**
      * Runs a task that writes to the storage without delaying the log. Such tasks run one at a time and in order. A
@@ -64,9 +58,7 @@ public interface EnsembleReplica extends Replica {
      *
      * @param work the task, which must handle its own exceptions
      */
-    default void inBackground(Runnable work) {
-        afterLog(work);
-    }
+    void inBackground(Runnable work);
 
     /**
      * Runs a task on the log thread. The task runs after everything previously passed to {@link #log} is durable and
@@ -80,7 +72,7 @@ public interface EnsembleReplica extends Replica {
      * Reports that a task has failed to update the storage. Transactions that are queued behind it, or passed to {@link #log}
      * later, are discarded, because they may rely on that update. {@link ReplicaEvent.Stopped} follows. Thread-safe.
      */
-    default void storageFailed() {}
+    void storageFailed();
 
     /**
      * Lets the replica load a leader's snapshot while it is being stored, so that the next {@link ReplicaEvent.Reload} need not read
@@ -89,36 +81,26 @@ public interface EnsembleReplica extends Replica {
      *
      * @return empty if the replica will read the snapshot from the storage
      */
-    default Optional<SnapshotWriter> preload(long zxid) {
-        return Optional.empty();
-    }
+    Optional<SnapshotWriter> preload(long zxid);
 
     /** Returns the types of {@link ChannelMessage} that this replica serves while it leads. The result never changes. */
-    default Set<Integer> channelTypes() {
-        return Set.of(LeaseMessages.TYPE);
-    }
+    Set<Integer> channelTypes();
 
     /**
      * Returns the attributes that this server has until it calls {@link EnsembleConsensus#publishAttributes}. Call this
      * before connecting to other members, which would otherwise see this server without attributes at first.
      */
-    default Map<String, String> initialAttributes() {
-        return Map.of();
-    }
+    Map<String, String> initialAttributes();
 
     /** Returns whether the configuration and the free space allow {@link #setDataAside} now. */
-    default boolean maySetDataAside() {
-        return false;
-    }
+    boolean maySetDataAside();
 
     /**
      * Replaces the storage's content with that of a member that has lost its data, except for the accepted epoch and the
      * membership. The old files are kept. Call this in a task of {@link #afterLog} while LOOKING, and then {@link ReplicaEvent.Reload}. If the
      * files cannot be replaced, the storage is empty too, but keeps the sync mark {@code damaged} until a later call succeeds.
      */
-    default void setDataAside() {
-        throw new IllegalStateException("this replica cannot move its data away for a repair");
-    }
+    void setDataAside();
 
     /**
      * Records a value for a metric that only the consensus can measure.
@@ -127,7 +109,7 @@ public interface EnsembleReplica extends Replica {
      * @param key the subject of the value, such as a server id; empty for a metric without a key
      * @param value a non-negative value; 1 to count an event
      */
-    default void measured(String metric, String key, long value) {}
+    void measured(String metric, String key, long value);
 
     /**
      * Reports the end of a consensus cycle, that is, of one batch of events that the consensus has processed. The
@@ -137,5 +119,5 @@ public interface EnsembleReplica extends Replica {
      * <p>A consensus that uses this method must call it after every cycle. If the consensus never calls it, the replica
      * wakes one of its own threads.
      */
-    default void roundEnded() {}
+    void roundEnded();
 }

@@ -31,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests from a learner to its leader and matches each result to its request. A write comes back from the leader
@@ -57,7 +56,7 @@ public final class RequestForwarder {
     private final OrphanedWrites orphans;
     private final ForwardedCxids cxids;
     private final ArrayDeque<InFlight.Sync> syncs = new ArrayDeque<>();
-    private @Nullable Runnable afterFirstSync;
+    private boolean awaitsFirstSync;
 
     /** By session, the zxid of the newest move that is logged and not yet applied. */
     private final Map<Long, Long> loggedMoves = new HashMap<>();
@@ -203,9 +202,9 @@ public final class RequestForwarder {
         }
     }
 
-    /** Starts the first sync of a learner's role, on behalf of this server. The callback is dropped if the role ends. */
-    public void syncFirst(Runnable callback) {
-        afterFirstSync = callback;
+    /** Starts the first sync of a learner's role, on behalf of this server. */
+    public void syncFirst() {
+        awaitsFirstSync = true;
         server.ensemble()
                 .handle(new ConsensusEvent.Forward(
                         new ForwardedRequest(0, 0, OpCode.SYNC.code(), SYNC_ROOT, List.of())));
@@ -216,19 +215,22 @@ public final class RequestForwarder {
         return !orphans.isEmpty();
     }
 
-    /** Completes the oldest sync. Everything committed before it has been applied. */
-    public void synced() {
-        Runnable first = afterFirstSync;
-        if (first != null) {
-            afterFirstSync = null;
-            first.run();
-            return;
+    /**
+     * Completes the oldest sync. Everything committed before it has been applied.
+     *
+     * @return whether it was that of {@link #syncFirst}
+     */
+    public boolean synced() {
+        if (awaitsFirstSync) {
+            awaitsFirstSync = false;
+            return true;
         }
         InFlight.Sync oldest = syncs.poll();
         if (oldest != null) {
             oldest.confirm();
             responses.release(Objects.requireNonNull(oldest.connection(), "connection"));
         }
+        return false;
     }
 
     // ---- sessions
@@ -275,7 +277,7 @@ public final class RequestForwarder {
     /** Discards the pending syncs when the role ends. */
     public void end() {
         syncs.clear();
-        afterFirstSync = null;
+        awaitsFirstSync = false;
     }
 
     /**

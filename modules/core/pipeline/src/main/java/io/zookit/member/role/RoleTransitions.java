@@ -149,14 +149,12 @@ public final class RoleTransitions implements MetricRegistry.Source {
     /**
      * Ends the role. No client is served until the next role starts. Requests whose transactions are committed get
      * their responses first, and the other requests keep waiting. When the next role starts, each waiting request
-     * either has a transaction in the log or is retried.
+     * either has a transaction in the log or is retried. Call {@link #awaitLeader} next.
      *
      * @param committedZxid the highest zxid committed in this role
      * @param loggedZxid the newest zxid that was sent to the log
-     * @param ended called before connections are closed, so that the election can proceed while many connections are
-     *     being closed
      */
-    public void end(long committedZxid, long loggedZxid, Runnable ended) {
+    public void end(long committedZxid, long loggedZxid) {
         apply.applyUpTo(committedZxid);
         role.become(Role.LOOKING, 0);
         clients.recordPendingRequests();
@@ -168,7 +166,10 @@ public final class RoleTransitions implements MetricRegistry.Source {
         channel.roleEnded();
         reaper.end();
         sessions.roleEnded();
-        ended.run();
+    }
+
+    /** Closes the connections that cannot wait for the next role. That may take long, so the election can start before this call. */
+    public void awaitLeader() {
         clients.roleEnded();
         startLeaderWait(sinceMillis);
     }

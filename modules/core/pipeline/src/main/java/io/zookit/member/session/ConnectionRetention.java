@@ -211,11 +211,14 @@ public final class ConnectionRetention implements TimedTask {
     private void resumeAfterSync() {
         disconnectClients("this server has rejoined the same leader", connection -> !connection.hasLocalSession());
         startWait(server.clock().monotonicMillis());
-        forwarder.syncFirst(() -> {
-            if (wait == Wait.ALL) {
-                resumeClients(false);
-            }
-        });
+        forwarder.syncFirst();
+    }
+
+    /** Completes {@link #resumeAfterSync}, unless the clients have stopped waiting. */
+    public void firstSyncCompleted() {
+        if (wait == Wait.ALL) {
+            resumeClients(false);
+        }
     }
 
     private void resumeWithoutClients() {

@@ -45,8 +45,15 @@ class LocalSessionsAcrossRolesTest {
         transitions.begin(Role.FOLLOWING, epoch, fixture.proposals.lastZxid(), OptionalLong.of(epoch - 1));
     }
 
+    private void synced() {
+        if (fixture.forwarder.synced()) {
+            retention.firstSyncCompleted();
+        }
+    }
+
     private void loseLeader() {
-        transitions.end(0, fixture.proposals.lastZxid(), () -> {});
+        transitions.end(0, fixture.proposals.lastZxid());
+        transitions.awaitLeader();
     }
 
     private void requestUpgrade() {
@@ -87,7 +94,7 @@ class LocalSessionsAcrossRolesTest {
         assertEquals(OpCode.SYNC.code(), fixture.consensus.lastForwarded().opCode());
         assertTrue(retention.waitsForLeader(client.connection));
         assertTrue(client.connection.queue().isEmpty());
-        fixture.forwarder.synced();
+        synced();
         assertTrue(fixture.owns(client.connection));
         assertEquals(OpCode.CREATE, client.connection.queue().first().code());
     }
@@ -98,7 +105,7 @@ class LocalSessionsAcrossRolesTest {
         loseLeader();
         follow(1);
         waitForLeader(1);
-        fixture.forwarder.synced();
+        synced();
         assertTrue(client.transport.isClosed());
         assertEquals(0, fixture.state.localSessions().size());
     }
@@ -140,7 +147,7 @@ class LocalSessionsAcrossRolesTest {
         loseLeader();
         fixture.forwarder.discardProposalsAfter(0);
         follow(nextEpoch);
-        fixture.forwarder.synced();
+        synced();
         assertEquals(0, resumed.connection.waitingCount());
         fixture.commitFromLeader(0, 0, new Txn.Rejected(ErrorCode.NO_NODE.code()));
     }
@@ -184,7 +191,8 @@ class LocalSessionsAcrossRolesTest {
         long created = fixture.proposals.lastZxid();
         fixture.write(client, OpCode.CLOSE_SESSION, new byte[0]);
         fixture.lose(client);
-        transitions.end(0, created, () -> {});
+        transitions.end(0, created);
+        transitions.awaitLeader();
         transitions.begin(Role.LEADING, 3, created, OptionalLong.of(2));
         assertNotNull(fixture.state.tree().find("/lock"));
 

@@ -109,12 +109,14 @@ class RoleTransitionsTest {
     }
 
     private void endRoleCommittedAt(long zxid) {
-        transitions.end(zxid, zxid, () -> {});
+        transitions.end(zxid, zxid);
+        transitions.awaitLeader();
     }
 
     /** Ends the role while the logged transactions may still be committed or truncated. */
     private void endRole() {
-        transitions.end(0, fixture.proposals.lastZxid(), () -> {});
+        transitions.end(0, fixture.proposals.lastZxid());
+        transitions.awaitLeader();
     }
 
     @Test
@@ -469,7 +471,8 @@ class RoleTransitionsTest {
         assertFalse(fixture.role.readsOnly());
 
         learner.begin(Role.FOLLOWING, 9, 0, OptionalLong.empty());
-        learner.end(0, 0, () -> {});
+        learner.end(0, 0);
+        learner.awaitLeader();
         readOnly.run(afterDeadline);
         assertTrue(fixture.role.readsOnly());
     }
