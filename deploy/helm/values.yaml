@@ -22,6 +22,9 @@ config:
   autopurge.purgeInterval: 1
   4lw.commands.whitelist: srvr,ruok,isro,mntr,conf
 
+# The content of an export file, whose znodes are created at the first start of a new ensemble: --set-file initialZnodes=FILE.
+initialZnodes: ""
+
 # MB. Give the container twice as much: Java keeps as much again outside of its heap.
 heap: 512
 resources:

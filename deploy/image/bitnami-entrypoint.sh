@@ -244,12 +244,12 @@ close_root() {
 # The root is still open, so a wrong ZOO_CLIENT_PASSWORD need not keep it open.
 client() {
   run_shell "$@" || { [ -n "${ZOO_CLIENT_USER:-}" ] && ZOO_CLIENT_USER="" run_shell "$@"; }
-}
+} 2> /dev/null
 
 run_shell() {
   local options=(-server "localhost:$plaintext_port")
   [ -n "$plaintext_port" ] || options=(-server "localhost:$(configured secureClientPort)" -client-configuration /dev/fd/3)
-  JVMFLAGS="" "$image/../bin/zkCli.sh" "${options[@]}" "$@" 2> /dev/null 3<<< "$(write_tls_properties)"
+  JVMFLAGS="" "$image/../bin/zkCli.sh" "${options[@]}" "$@" 3<<< "$(write_tls_properties)"
 }
 
 # The client presents the server's certificate and trusts only that, so the certificate need not name localhost.
@@ -283,5 +283,6 @@ if [ ! -f "$data/myid" ]; then
   echo "${ZOO_SERVER_ID:-1}" > "$data/myid"
 fi
 restore_log_directory
+apply_initial_znodes "$data" run_shell
 export ZOO_LOG4J_PROP="${ZOO_LOG_LEVEL:-INFO},CONSOLE"
 exec "$@"

@@ -78,3 +78,29 @@ restore_log_directory() {
   # The server reports any error again, with its own exit code.
   [ -z "$(configured dataLogDir)" ] || folders restore-log "$ZOOCFGDIR/zoo.cfg" || true
 }
+
+# Applies the export file in ZOO_INITIAL_ZNODES in the background, if the ensemble is new; see InitializeCommand. Until that is decided, a file in the
+# data directory holds the time of the first startup. Arguments: that directory, then a command that runs zkCli.sh against this server.
+apply_initial_znodes() {
+  local file="${ZOO_INITIAL_ZNODES:-}" state="$1/initial-znodes" server="$$" delay=1 result reported=""
+  if [ -z "$file" ] || grep -qsx "done" "$state"; then
+    return 0
+  elif [ ! -f "$file" ] || [ ! -r "$file" ]; then
+    echo "ZOO_INITIAL_ZNODES=$file is not a readable file" >&2
+    exit 2
+  fi
+  [ -s "$state" ] || date +%s%3N > "$state"
+  (
+    # These hold the server's options, which may take its ports.
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JVMFLAGS ZK_SERVER
+    while sleep "$delay" && kill -0 "$server" 2> /dev/null; do
+      if result="$("${@:2}" -waitforconnection initialize "$file" "$(< "$state")" 2>&1 > /dev/null)"; then
+        echo "done" > "$state"
+        echo "$result"
+        break
+      fi
+      [ "$result" = "$reported" ] || echo "The initial znodes are not applied yet; retrying. $result" >&2
+      reported="$result" delay=$((delay < 60 ? 2 * delay : delay))
+    done
+  ) &
+}

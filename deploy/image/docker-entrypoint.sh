@@ -5,6 +5,7 @@
 #
 # Without a zoo.cfg in ZOO_CONF_DIR it writes one from the environment, and without a myid in ZOO_DATA_DIR that too. It does so for every command
 # that may start a server, and also without a command. Programs in /docker-entrypoint.d run before: *.sh as they are, *.envsh into this shell.
+# ZOO_INITIAL_ZNODES names an export file, which is applied at the first start of a new ensemble.
 set -euo pipefail
 
 image="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
@@ -87,6 +88,7 @@ if may_start_server "$@"; then
   # A wrapper command may need no data directory. If it does, the server reports the cause.
   [ -f "$ZOO_DATA_DIR/myid" ] || echo "${ZOO_MY_ID:-1}" > "$ZOO_DATA_DIR/myid" || true
   restore_log_directory
+  apply_initial_znodes "$ZOO_DATA_DIR" "$image/../bin/zkCli.sh"
   # A mounted configuration directory hides the image's copy of this file.
   . "$image/zookeeper-env.sh"
 fi

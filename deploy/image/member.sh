@@ -8,6 +8,7 @@
 #   member.sh restore [OPTION]...   restores the backup on standard input as the user super; see zkTool.sh help restore
 #
 #   ZOO_MEMBER_CONFIG       a directory with zoo.cfg, without server.N entries, and with the file members, the size of the ensemble
+#   ZOO_INITIAL_ZNODES      an export file for a new ensemble (znodes.jsonl in that directory, if it exists)
 #   ZOO_MEMBER_DOMAIN       members are found at NAME-0.DOMAIN, NAME-1.DOMAIN, ...
 #   ZOO_MEMBER_FIRST_ID     the number of the first one (1)
 #   ZOO_MEMBER_NAME         the name of this one (the host name)
@@ -122,6 +123,11 @@ tool() (
   timeout 60 "$bin/zkTool.sh" "$@" --timeout 10 --server "$server"
 )
 
+shell() (
+  become_super -Xmx64m
+  "$bin/zkCli.sh" -server "$server" "$@"
+)
+
 # The tool shares the container's memory with the server.
 restore() {
   become_super "-Xmx$((${ZK_SERVER_HEAP:-1000} / 4 + 32))m"
@@ -184,6 +190,8 @@ start() {
   fi
   restore_log_directory
   umask 022
+  [ ! -e "$ZOO_MEMBER_CONFIG/znodes.jsonl" ] || : "${ZOO_INITIAL_ZNODES:=$ZOO_MEMBER_CONFIG/znodes.jsonl}"
+  apply_initial_znodes "$data" shell
   rm -f "$leaving" "$joining"
   if [ "$(grep -c '^server\.' "$ZOOCFGDIR/zoo.cfg")" -gt 1 ]; then
     touch "$joining"

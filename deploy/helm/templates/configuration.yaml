@@ -7,3 +7,6 @@ metadata:
     {{- include "zookit.labels" . | nindent 4 }}
 data:
   {{- dict "members" (toString .Values.replicas) "zoo.cfg" (include "zookit.zoo.cfg" . | trimPrefix "\n") | toYaml | nindent 2 }}
+  {{- with .Values.initialZnodes }}
+  {{- dict "znodes.jsonl" . | toYaml | nindent 2 }}
+  {{- end }}

@@ -340,7 +340,12 @@ class HelmChartIT {
     /** The new pods start before the first one is reconfigured, and must not form an ensemble without its data. */
     @Test
     void aStandaloneServerKeepsItsDataWhenScaledUp() throws Exception {
-        Chart three = Chart.render(directory);
+        String znodes = "--set-file=initialZnodes=" + Files.writeString(directory.resolve("znodes.jsonl"), """
+                {"path":"/","data":null,"acl":["world:anyone:cdrwa"]}
+                {"path":"/initial","data":"","acl":["world:anyone:cdrwa"]}
+                {"zookit":"end of export"}
+                """);
+        Chart three = Chart.render(directory, znodes);
         List<Pod> pods = new ArrayList<>();
         try (Hosts hosts = Hosts.named(
                 directory,
@@ -350,11 +355,13 @@ class HelmChartIT {
             for (int place = 0; place < 3; place++) {
                 pods.add(new Pod(hosts, place, directory, container(three)));
             }
-            Pod.configure(directory, Chart.render(directory, "--set", "replicas=1"));
+            Pod.configure(directory, Chart.render(directory, znodes, "--set", "replicas=1"));
             Pod first = pods.get(0);
             first.start();
             first.awaitMode("Mode: standalone");
             first.client("create", "/kept", "yes");
+            Waiting.until(() -> first.text().contains("Applied the initial znodes"), first::text);
+            first.client("delete", "/initial");
 
             pods.get(1).start();
             pods.get(2).start();
@@ -366,7 +373,10 @@ class HelmChartIT {
             for (Pod pod : pods) {
                 pod.awaitMode("Mode: leader", "Mode: follower");
             }
-            assertTrue(pods.get(2).client("get", "/kept").contains("yes"));
+            for (Pod added : pods.subList(1, 3)) {
+                Waiting.until(() -> added.text().contains("skipping"), added::text);
+            }
+            assertTrue(pods.get(2).client("ls", "/").contains("[kept, zookeeper]"));
         } finally {
             pods.forEach(Pod::close);
         }

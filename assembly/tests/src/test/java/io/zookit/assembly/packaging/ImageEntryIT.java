@@ -2,6 +2,7 @@ package io.zookit.assembly.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.apacheserver.ApacheProcess;
@@ -28,6 +29,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +100,107 @@ class ImageEntryIT {
             }
         }
         assertEquals("3\n", Files.readString(directory.resolve("data/myid")));
+    }
+
+    private Path initialZnodes(String... records) throws Exception {
+        return Files.writeString(directory.resolve("znodes.jsonl"), """
+                {"path":"/","data":null,"acl":["world:anyone:cdrwa"]}
+                {"path":"/kafka","data":"first","acl":["world:anyone:cdrwa"]}
+                %s
+                {"zookit":"end of export"}
+                """.formatted(String.join("\n", records)));
+    }
+
+    /** Steps that use the running server. */
+    private interface Session {
+        void run(ZooKeeper client) throws Exception;
+    }
+
+    /** Runs the official image until it has logged a line and the steps have ended. */
+    private void withServer(Map<String, String> variables, int port, String line, Session steps) throws Exception {
+        try (Running server = enter("docker-entrypoint.sh", variables, "start-foreground")) {
+            server.awaitLine(line);
+            try (Client client = Client.connect("127.0.0.1:" + port)) {
+                steps.run(client.zk());
+            }
+        }
+    }
+
+    @Test
+    void anInterruptedFirstStartCompletesTheInitialZnodesOnce() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = official(port);
+        // The child cannot be created, because its parent forbids that.
+        variables.put(
+                "ZOO_INITIAL_ZNODES",
+                initialZnodes(
+                                "{\"path\":\"/app\",\"data\":\"\",\"acl\":[\"world:anyone:ra\"]}",
+                                "{\"path\":\"/app/child\",\"data\":\"second\",\"acl\":[\"world:anyone:cdrwa\"]}")
+                        .toString());
+        withServer(
+                variables,
+                port,
+                "not applied yet.*permission denied",
+                client -> client.setData("/kafka", Client.bytes("changed"), 0));
+        try (Running server = enter("docker-entrypoint.sh", variables, "start-foreground")) {
+            server.awaitLine(Member.READY);
+            try (Client client = Client.connect("127.0.0.1:" + port)) {
+                client.zk().setACL("/app", Ids.OPEN_ACL_UNSAFE, -1);
+                server.awaitLine("Applied the initial znodes");
+                assertEquals("second", Client.text(client.zk().getData("/app/child", false, null)));
+                assertEquals("changed", Client.text(client.zk().getData("/kafka", false, null)));
+                for (String path : List.of("/app/child", "/app", "/kafka")) {
+                    client.zk().delete(path, -1);
+                }
+            }
+        }
+        // A replaced member has no record of the first start.
+        Files.delete(directory.resolve("data/initial-znodes"));
+        withServer(
+                variables,
+                port,
+                "skipping",
+                client -> assertEquals(List.of("zookeeper"), client.getChildren("/", false)));
+    }
+
+    @Test
+    void anExistingEnsembleGetsNoInitialZnodes() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = official(port);
+        withServer(
+                variables,
+                port,
+                Member.READY,
+                client -> client.create("/old", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+        variables.put("ZOO_INITIAL_ZNODES", directory.resolve("missing").toString());
+        try (Running refused = enter("docker-entrypoint.sh", variables, "start-foreground")) {
+            assertEquals(2, refused.exitCode(), refused::text);
+        }
+        variables.put("ZOO_INITIAL_ZNODES", initialZnodes().toString());
+        withServer(variables, port, "skipping", client -> assertNull(client.exists("/kafka", false)));
+    }
+
+    @Test
+    void theInitialZnodesLeaveTheRootOfBitnamisImageClosed() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = bitnami(port);
+        variables.putAll(Map.of(
+                "ZOO_INITIAL_ZNODES", initialZnodes().toString(),
+                "ZOO_ENABLE_AUTH", "yes",
+                "ZOO_SERVER_USERS", "alice",
+                "ZOO_SERVER_PASSWORDS", "secret",
+                "ZOO_CLIENT_USER", "alice",
+                "ZOO_CLIENT_PASSWORD", "secret"));
+        try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            Waiting.until(
+                    () -> server.text().contains("Applied the initial")
+                            && server.text().contains("Only the users"),
+                    server::text);
+            try (Client anonymous = Client.connect("127.0.0.1:" + port)) {
+                assertEquals("first", Client.text(anonymous.zk().getData("/kafka", false, null)));
+                assertTrue(isClosed(anonymous));
+            }
+        }
     }
 
     @Test

@@ -23,6 +23,7 @@ final class ExtendedCommands {
             case "mirror" -> new MirrorCommand();
             case "tree" -> new TreeCommand();
             case "watch" -> new WatchCommand();
+            case InitializeCommand.NAME -> new InitializeCommand();
             default -> throw new IllegalArgumentException(name);
         };
     }

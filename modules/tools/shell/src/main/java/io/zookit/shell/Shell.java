@@ -134,7 +134,7 @@ final class Shell implements AutoCloseable {
         try {
             if (command != null) {
                 command.action().run(this, arguments(command, rest));
-            } else if (EXTENDED_COMMANDS.contains(name)) {
+            } else if (EXTENDED_COMMANDS.contains(name) || name.equals(InitializeCommand.NAME)) {
                 ExtendedCommands.run(this, name, rest);
             } else if (settings.terminal()) {
                 throw new CommandException(
