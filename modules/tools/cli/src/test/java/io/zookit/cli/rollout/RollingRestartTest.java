@@ -165,6 +165,13 @@ class RollingRestartTest {
     }
 
     @Test
+    void aStandaloneServerIsRefused() {
+        members = SimulatedMembers.voters(1);
+        members.server(1).report = "role=standalone";
+        assertRefused("standalone");
+    }
+
+    @Test
     void aFailureOfAnotherMemberStopsTheRollout() {
         command(id -> {
             members.start(id);
