@@ -10,11 +10,15 @@
 #
 #   protect            makes / and /zookeeper read-only for everyone but the superuser, if they are still open
 #   application NAME   issues a client certificate, after running protect if you have not
-#   member HOST        creates the directory of an additional member
+#   member HOST        creates the directory of an additional member, with the settings of a running one
 #   renew [NAME...]    renews the certificates of these directories of DIR, or of all, and the revocation list
 #   revoke NAME...     revokes every certificate that was issued for a directory; NAME can also be a certificate's file
+#   replace-ca STEP    replaces the CA in three steps; install the changed files after each:
+#     trust [KEY CERT] adds a new CA, or the one in these files, to all trust stores
+#     issue            renews all certificates with it
+#     retire           removes the other CAs from the trust stores
 #
-# See docs/operate/secure-setup.md. Exit codes: 0 success, 1 failure, 2 invalid invocation.
+# See docs/operate/secure-setup.md and certificates.md. Exit codes: 0 success, 1 failure, 2 invalid invocation.
 
 # Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
 if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
@@ -136,7 +140,7 @@ ca_obstacle() {
   if [ ! -e "$ca/ca.key" ] || [ ! -e "$ca/ca.crt" ]; then
     echo "$ca lacks ca.key or ca.crt. $own_ca_advice"
   elif ! openssl x509 -checkend 0 -noout -in "$ca/ca.crt" > /dev/null; then
-    echo "$ca/ca.crt has expired. See \"Replace the CA\" in docs/operate/secure-setup.md."
+    echo "$ca/ca.crt has expired. See \"Replace the CA\" in docs/operate/certificates.md."
   else
     store="$(refusing_store "$ca/ca.crt")"
     [ -z "$store" ] || echo "$store does not trust $ca/ca.crt, so the ensemble would refuse its certificates. $own_ca_advice"
@@ -161,6 +165,12 @@ require_acceptance() (
   ! grep -E "$refusal" <<< "$report" >&2 ||
     fail 1 "The running ensemble does not use the CA in $ca. If that CA is new, install ca.crt on every member first. $own_ca_advice"
 )
+
+require_usable_ca() {
+  require_ca
+  issue_client operator
+  require_acceptance
+}
 
 # Copies the key and certificate from $work to the directory of a member or client.
 deliver() {
@@ -242,7 +252,51 @@ server_line() {
   echo "server.$1=$2:$(port 2888 "$1"):$(port 3888 "$1")${client_ports:+;$(port 2281 "$1")}"
 }
 
-# Arguments: the server id, the host, all server.N entries.
+is_port() {
+  matches "$1" '(clientPort|secureClientPort|admin.serverPort|metricsProvider.https?Port|observerMasterPort)=[1-9][0-9]*'
+}
+
+is_membership() {
+  matches "$1" '((server|group|weight)[.][0-9]+|version|dynamicConfigFile|peerType)=.*'
+}
+
+# Writes $work/zoo.cfg: the template of the setup, with the settings of a running member. Names those that cannot be copied.
+adopt_settings() {
+  local settings id home="" line key value
+  cp "$ca/zoo.cfg" "$work/zoo.cfg"
+  if ! settings="$(as_operator zkTool.sh settings)"; then
+    skip "The members' settings cannot be read, so the new zoo.cfg has those of $ca/zoo.cfg. Add any later changes to it."
+    return
+  fi
+  id="${settings%%$'\n'*}"
+  matches "$id" '[0-9]+' || fail 1 "zkTool.sh has printed \"$id\" instead of a server id."
+  [ ! -e "$ca/in-place" ] || home="$(cd "$directory" && pwd)/server-$id"
+  while IFS= read -r line; do
+    if [[ "$line" != [!#]*=* || "$line" == config.* || "$settings" == *$'\n'"${line%%=*}="* ]] || is_membership "$line"; then printf '%s\n' "$line"; fi
+  done < "$ca/zoo.cfg" > "$work/zoo.cfg"
+  while IFS= read -r line; do
+    key="${line%%=*}" value="${line#*=}"
+    # The template has the ports of server 1, and the standard directories.
+    if is_port "$line"; then value=$((value - $(port 0 "$id"))); fi
+    [[ -z "$home" || "$value" != "$home"/conf/* ]] || value="/etc/zookit${value#"$home"/conf}"
+    [[ -z "$home" || "$value" != "$home"/* ]] || value="/var/lib/zookit${value#"$home"}"
+    if is_membership "$line" || grep -qxF -e "$key=$value" "$work/zoo.cfg"; then
+      continue
+    elif [ "$value" = '***' ]; then
+      [[ $'\n'"$(< "$work/zoo.cfg")" == *$'\n'"$key="* ]] || skip "The new zoo.cfg lacks $key, whose value server $id does not reveal. Copy it from there."
+    elif ! matches "$key=$value" '[A-Za-z0-9._-]+=[ -~]*' || [[ "$value" == *[\\?]* ]]; then
+      skip "The new zoo.cfg lacks the value of $key, which may need escapes. Copy it from server $id."
+    elif matches "$key" 'data(Log)?Dir|.*(Port|server)Address|.*httpHost' && ! matches "$value" '0.0.0.0|127.0.0.1|localhost|::1?'; then
+      skip "The new zoo.cfg lacks $line, which is specific to server $id. Set the value for the new member."
+    else
+      key="$key=" awk 'index($0, ENVIRON["key"]) != 1' "$work/zoo.cfg" > "$work/others"
+      { cat "$work/others" && printf '%s=%s\n' "$key" "$value"; } > "$work/zoo.cfg"
+      [[ "$value" != /* || "$key" == *Url ]] || echo "$key names ${line#*=} on server $id. If that is a file or a directory, provide it for the new member." >&2
+    fi
+  done < <(sed 1d <<< "$settings")
+}
+
+# Arguments: the server id, the host, all server.N entries, the template.
 write_member() {
   local home="$directory/server-$1" etc=/etc/zookit var=/var/lib/zookit line other
   mkdir -p "$home"/{conf/tls,data/version-2,log/version-2}
@@ -260,15 +314,15 @@ write_member() {
   cp "$ca/secret" "$home/conf"
   echo "$1" > "$home/data/myid"
   while IFS= read -r line; do
+    if is_port "$line"; then line="${line%=*}=$(port "${line#*=}" "$1")"; fi
     case "$line" in
       server.1=*) echo "$3" ;;
       server.*) ;;
-      secureClientPort=* | admin.serverPort=*) echo "${line%=*}=$(port "${line#*=}" "$1")" ;;
       *=/etc/zookit/*) echo "${line%%=*}=$etc${line#*=/etc/zookit}" ;;
       *=/var/lib/zookit/*) echo "${line%%=*}=$var${line#*=/var/lib/zookit}" ;;
       *) printf '%s\n' "$line" ;;
     esac
-  done < "$ca/zoo.cfg" > "$home/conf/zoo.cfg"
+  done < "$4" > "$home/conf/zoo.cfg"
   echo "$home: for $2"
 }
 
@@ -280,7 +334,7 @@ create_ca() {
 }
 
 ensemble() {
-  local id host tls client_ports=yes lines="" servers="" digest
+  local id host tls client_ports=yes lines="" servers="" digest plugins="${ZOOPLUGINDIR:-$bin/../plugins}" without_metrics=""
   for host in "$@"; do
     check_host "$host"
     # If the server.N entries have client ports, Curator before 5.5 connects to IP addresses, which a certificate for a name does not match.
@@ -293,16 +347,17 @@ ensemble() {
   openssl rand -hex 32 > "$ca/secret"
   openssl rand -hex 16 > "$directory/operator/password"
   digest="super:$(printf 'super:%s' "$(< "$directory/operator/password")" | openssl sha1 -binary | openssl base64)"
-  cat "$bin/../conf/zoo_production.cfg" > "$ca/zoo.cfg"
+  [ -d "$plugins/metrics-prometheus" ] || without_metrics='s/^metricsProvider\./#&/'
+  sed -e "$without_metrics" "$bin/../conf/zoo_production.cfg" > "$ca/zoo.cfg"
   printf '%s\n' "" "# The superuser's password is in the operator's directory." "DigestAuthenticationProvider.superDigest=$digest" >> "$ca/zoo.cfg"
-  [ ! -d "${ZOOPLUGINDIR:-$bin/../plugins}/console" ] || echo "management.console.users=$digest" >> "$ca/zoo.cfg"
+  [ ! -d "$plugins/console" ] || echo "management.console.users=$digest" >> "$ca/zoo.cfg"
   if [ -n "$in_place" ]; then "$bin/zkPluginConfig.sh" "$ca/zoo.cfg"; else "$bin/zkPluginConfig.sh" "$ca/zoo.cfg" /opt/zookit; fi
   for ((id = 1; id <= $#; id++)); do
     lines+="$(server_line "$id" "${!id}")"$'\n'
     servers+="${servers:+,}${!id}:$(port 2281 "$id")"
   done
   for ((id = 1; id <= $#; id++)); do
-    write_member "$id" "${!id}" "${lines%?}"
+    write_member "$id" "${!id}" "${lines%?}" "$ca/zoo.cfg"
     issue_member "${!id}"
     deliver "server-$id"
   done
@@ -328,12 +383,16 @@ require_setup() {
   [ -d "$ca" ] || fail 1 "$directory was not created by \"zkSetup.sh ensemble\". Specify that directory with --dir."
 }
 
-# Runs a command of zkCli.sh as the superuser.
-cli() (
+# Runs a script of bin as the superuser.
+as_operator() (
   # shellcheck source=/dev/null
   . "$directory/operator/env.sh" || exit
-  "$bin/zkCli.sh" -timeout 10000 "$@" || fail 1 "This command needs the running ensemble at $ZK_SERVER."
+  "$bin/$1" "${@:2}"
 )
+
+cli() {
+  as_operator zkCli.sh -timeout 10000 "$@" || fail 1 "This command needs the running ensemble at the ZK_SERVER of $directory/operator/env.sh."
+}
 
 protect() {
   local path acl
@@ -364,6 +423,17 @@ application() {
     cp "$store" "$output"
   done
   deliver "$1"
+  cat > "$output/client.properties" << END
+# The paths are relative to the application's working directory.
+zookeeper.client.secure=true
+zookeeper.ssl.keyStore.location=$1/keystore.pem
+zookeeper.ssl.trustStore.location=$1/ca.crt
+zookeeper.ssl.trustStore.type=PEM
+# For Apache's Java client.
+zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+# For Zookit's: only this application may access the znodes that it creates without an ACL.
+zookit.client.defaultAcl=auth::cdrwa
+END
   echo "$output: for the application, whose identity is x509:CN=$1"
 }
 
@@ -382,7 +452,8 @@ member() {
     require_acceptance
   fi
   create_output "$directory/server-$id"
-  write_member "$id" "$1" "$lines"$'\n'"$(server_line "$id" "$1")"
+  adopt_settings
+  write_member "$id" "$1" "$lines"$'\n'"$(server_line "$id" "$1")" "$work/zoo.cfg"
   # The files of the last member take precedence.
   for store in "${stores[@]}"; do
     cp "$store" "$output/conf/tls"
@@ -414,9 +485,7 @@ renew_certificate() {
 
 renew() {
   local name file names=("$@")
-  require_ca
-  issue_client operator
-  require_acceptance
+  require_usable_ca
   for file in "$directory"/*/{conf/tls/,}tls.crt; do
     name="${file#"$directory"/}"
     [ $# -gt 0 ] || is_revoked "$file" || names+=("${name%%/*}")
@@ -433,7 +502,7 @@ renew() {
   done
   if can_revoke; then write_revocation_lists; fi
   openssl x509 -checkend $((825 * 86400)) -noout -in "$ca/ca.crt" > /dev/null ||
-    echo "The CA expires earlier, on $(field -enddate "$ca/ca.crt"). See \"Replace the CA\" in docs/operate/secure-setup.md."
+    echo "The CA expires earlier, on $(field -enddate "$ca/ca.crt"). See \"Replace the CA\" in docs/operate/certificates.md."
   [ -z "$changed" ] || echo "Next, copy the renewed files to their hosts. Members load them without a restart."
 }
 
@@ -481,8 +550,51 @@ revoke() {
   echo "A gateway needs it too, beside each of its trust stores."
 }
 
+# Prepares the next CA in $ca/next, and adds it to the trust stores. Arguments: nothing, or its key and its certificate with the chain.
+trust_next_ca() {
+  local store
+  require_setup
+  if [ $# -gt 0 ] || [ ! -e "$ca/next" ]; then
+    create_output "$ca/next"
+    ca="$output" create_ca
+    if [ $# -gt 0 ]; then
+      [ "$(openssl pkey -pubout -in "$1")" = "$(openssl x509 -noout -pubkey -in "$2")" ] || fail 1 "$1 is not the key of the first certificate in $2."
+      cp "$1" "$output/ca.key"
+      cp "$2" "$output/ca.crt"
+    fi
+    output=""
+  fi
+  for store in "$directory"/*/{conf/tls/,}ca.crt; do
+    [ "$store" = "$ca/ca.crt" ] || trusts "$store" "$ca/next/ca.crt" || { echo && cat "$ca/next/ca.crt"; } >> "$store"
+  done
+  echo "Next, install each ca.crt on its host, and run: zkSetup.sh replace-ca issue --dir $directory"
+}
+
+# Discards the key of the current CA only after the running ensemble has accepted the next one.
+issue_from_next_ca() {
+  [ -e "$ca/next/ca.key" ] || fail 1 "There is no new CA. Run \"zkSetup.sh replace-ca trust\" first, or \"zkSetup.sh renew\" to repeat this step."
+  ca="$ca/next" require_usable_ca
+  cp "$ca"/next/ca.{key,crt} "$ca"
+  rm -r "$ca/next"
+  renew
+  echo "Then run: zkSetup.sh replace-ca retire --dir $directory"
+}
+
+retire_other_cas() {
+  local file
+  require_ca
+  [ ! -e "$ca/next" ] || fail 1 "The new CA has issued no certificates. Run \"zkSetup.sh replace-ca issue\" first."
+  for file in "$directory"/*/{conf/tls/,}tls.crt; do
+    is_from_current_ca "$file" || is_revoked "$file" || fail 1 "$file is from another CA, and would be refused. Renew it, or delete its directory."
+  done
+  for file in "$directory"/*/{conf/tls/,}ca.crt; do
+    [ "$file" = "$ca/ca.crt" ] || cp "$ca/ca.crt" "$file"
+  done
+  echo "Next, once every host has its renewed certificate, install each ca.crt on its host."
+}
+
 name_form='[A-Za-z0-9][A-Za-z0-9._-]{0,63}'
-own_ca_advice='If you use another CA, request the certificate there; see "Use your own CA" in docs/operate/secure-setup.md.'
+own_ca_advice='If you use another CA, request the certificate there; see "Use your own CA" in docs/operate/certificates.md.'
 own_list_advice="Install that CA's revocation list as ca.crl on each member and client, or remove the CA from ca.crt."
 directory=ensemble in_place="" output="" changed="" exit_code=0 words=()
 while [ $# -gt 0 ]; do
@@ -516,7 +628,15 @@ case "${words[0]}:${#words[@]}" in
   renew:*) renew "${words[@]:1}" ;;
   revoke:1) fail 2 "Specify the directory or the certificate to revoke." ;;
   revoke:*) revoke "${words[@]:1}" ;;
-  *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST|renew [NAME...]|revoke NAME...} [--dir DIR]" ;;
+  replace-ca:*)
+    case "${words[1]}:${#words[@]}" in
+      trust:2 | trust:4) trust_next_ca "${words[@]:2}" ;;
+      issue:2) issue_from_next_ca ;;
+      retire:2) retire_other_cas ;;
+      *) fail 2 "Usage: zkSetup.sh replace-ca {trust [KEY CERT]|issue|retire} [--dir DIR]" ;;
+    esac
+    ;;
+  *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST|renew [NAME...]|revoke NAME...|replace-ca STEP} [--dir DIR]" ;;
 esac
 output=""
 exit "$exit_code"

@@ -178,7 +178,7 @@ use_class_path() {
 case "$1" in
   # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
   # so they can run from the class path, which spares Java the resolution of modules. This affects only their speed.
-  status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | help | -h | --help)
+  status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | settings | help | -h | --help)
     default_tool_flags
     user_sets_paths || use_class_path
     ;;

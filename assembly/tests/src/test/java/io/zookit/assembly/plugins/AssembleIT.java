@@ -283,6 +283,8 @@ class AssembleIT {
                 List.of("plugin.auth=world", "plugin.storage=files", "plugin.transport=selector"), selection("made"));
         assertTrue(Files.readAllLines(directory.resolve("made/conf/zoo_production.cfg"))
                 .containsAll(selection("made")));
+        assertTrue(Files.readString(directory.resolve("made/conf/zoo_production.cfg"))
+                .contains("\n#metricsProvider.className="));
         assertTrue(Files.readString(directory.resolve("made/NOTICE")).contains("Connect2id"));
 
         Files.write(

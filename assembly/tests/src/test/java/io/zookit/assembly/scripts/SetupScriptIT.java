@@ -15,13 +15,21 @@ import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.client.ClientOptions;
+import io.zookit.model.CreateMode;
+import io.zookit.model.Id;
 import io.zookit.ports.Ports;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
+import java.util.Properties;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** Follows docs/operate/secure-setup.md. */
+/** Follows docs/operate/secure-setup.md and certificates.md. */
 @Timeout(600)
 class SetupScriptIT {
     private static final String STATUS = "zkTool.sh status --timeout 20 --config ensemble/server-1/conf";
@@ -46,10 +54,10 @@ class SetupScriptIT {
             addApplication(ensemble, page);
             assertApplicationIsConfined(ensemble);
             assertConsoleWorks(ensemble);
-            assertApachesClientWorks(ensemble.port(2281, 1));
+            assertClientPropertiesWork(ensemble.port(2281, 1));
             addMember(ensemble, page);
-            renewAndRevoke(page);
             page.assertComplete();
+            renewAndRevoke(new Transcript("docs/operate/certificates.md", command -> runLocally(ensemble, command)));
             assertNewMemberVotes(ensemble);
         }
     }
@@ -110,6 +118,7 @@ class SetupScriptIT {
                         "To issue a new key, run: zkSetup.sh renew NAME --dir ensemble",
                         "Next, copy the ca.crl of each directory to its host. Members and clients load it without a restart.",
                         "A gateway needs it too, beside each of its trust stores.");
+        page.assertComplete();
     }
 
     private static void assertApplicationIsConfined(SecureEnsemble ensemble) throws Exception {
@@ -121,9 +130,20 @@ class SetupScriptIT {
     }
 
     private static void addMember(SecureEnsemble ensemble, Transcript page) throws Exception {
+        ensemble.shell("for id in 1 2 3; do echo maxClientCnxns=123 >> ensemble/server-$id/conf/zoo.cfg; done; "
+                        + OPERATOR + "zkTool.sh reload")
+                .expect(0);
         page.run("zkSetup.sh member", 0).expect(0, "'server.4=zk4.example.test:" + portsOfNewMember(ensemble) + "'");
+        ensemble.shell("cat ensemble/server-4/conf/zoo.cfg").expect(0, "\nmaxClientCnxns=123");
         ensemble.start(4);
         ensemble.server(4).awaitLine(Member.READY);
+        for (int id = 1; id <= 4; id++) {
+            try (InputStream metrics = URI.create("http://127.0.0.1:" + ensemble.port(7000, id) + "/metrics")
+                    .toURL()
+                    .openStream()) {
+                assertTrue(new String(metrics.readAllBytes(), StandardCharsets.UTF_8).contains("znode_count"));
+            }
+        }
         page.run("member add", 0);
         assertNoClientPorts(ensemble);
     }
@@ -157,27 +177,33 @@ class SetupScriptIT {
 
             // The new CA is never installed on the members.
             ensemble.shell(
-                            String.join(
-                                    "\n",
-                                    "mkdir copy; cp -R ensemble copy; cd copy",
-                                    documented("-out new.crt"),
-                                    documented("cat new.crt"),
-                                    "cp new.key ensemble/ca/ca.key; cp new.crt ensemble/ca/ca.crt; zkSetup.sh application billing"))
+                            "mkdir copy; cp -R ensemble copy; cd copy; zkSetup.sh replace-ca trust; zkSetup.sh replace-ca issue")
+                    .expect(1, "install ca.crt on every member");
+            ensemble.shell("cmp {.,copy}/ensemble/ca/ca.key").expect(0);
+            ensemble.shell("cd copy; cp ensemble/ca/next/* ensemble/ca; zkSetup.sh application billing")
                     .expect(1, "The running ensemble does not use the CA");
             ensemble.shell("zkSetup.sh renew --dir copy/ensemble").expect(1, "install ca.crt on every member");
             assertFalse(Files.exists(directory.resolve("copy/ensemble/billing")));
         }
     }
 
-    private void assertApachesClientWorks(int port) throws Exception {
+    private void assertClientPropertiesWork(int port) throws Exception {
         ZKClientConfig settings = new ZKClientConfig();
-        String page = Files.readString(Distribution.built().directory().resolve("docs/operate/secure-setup.md"));
-        Pattern.compile("(zookeeper\\.\\S+)=(.*)")
-                .matcher(page.replace("=billing", "=" + directory.resolve("ensemble/billing")))
-                .results()
-                .forEach(line -> settings.setProperty(line.group(1), line.group(2)));
+        Properties written = new Properties();
+        written.load(new StringReader(Files.readString(directory.resolve("ensemble/billing/client.properties"))
+                .replace("=billing", "=" + directory.resolve("ensemble/billing"))));
+        written.stringPropertyNames().forEach(name -> settings.setProperty(name, written.getProperty(name)));
         try (Client client = Client.connect("localhost:" + port, 30_000, settings)) {
             assertEquals(List.of("invoices"), client.zk().getChildren("/billing", false));
+        }
+        Map<String, String> properties = new HashMap<>();
+        written.stringPropertyNames().forEach(name -> properties.put(name, written.getProperty(name)));
+        try (var client = io.zookit.client.Client.connect(
+                ClientOptions.of("localhost:" + port).withProperties(properties))) {
+            client.create("/billing/private", null, CreateMode.PERSISTENT).get();
+            assertEquals(
+                    new Id("x509", "CN=billing"),
+                    client.accessList("/billing/private").get().entries().get(0).id());
         }
     }
 
@@ -260,11 +286,83 @@ class SetupScriptIT {
                 .expect(0, "new key");
         verify("ensemble/operator").expect(0);
 
-        shell(String.join("\n", documented("-out new.crt"), documented("cat new.crt"), documented("mv new.key")))
-                .expect(0);
+        shell("zkSetup.sh replace-ca trust; zkSetup.sh replace-ca issue").expect(0);
         verify("first").expect(2, "revoked");
         verify("ensemble/operator").expect(0);
         shell("zkSetup.sh revoke operator").expect(1, "is still valid");
+    }
+
+    @Test
+    @Tag("premerge")
+    void theCaIsReplacedInThreeStepsInTheirOrder() throws Exception {
+        shell(
+                        "zkSetup.sh ensemble localhost; zkSetup.sh ensemble localhost --dir company; cp -R ensemble/operator first")
+                .expect(0);
+        shell("echo ZK_SERVER=localhost:" + Ports.free() + " >> ensemble/operator/env.sh")
+                .expect(0);
+        shell("zkSetup.sh replace-ca").expect(2, "Usage");
+        shell("zkSetup.sh replace-ca issue").expect(1, "no new CA");
+        shell("zkSetup.sh replace-ca trust ensemble/ca/ca.key company/ca/ca.crt")
+                .expect(1, "is not the key");
+        shell("zkSetup.sh replace-ca trust company/ca/ca.{key,crt}; zkSetup.sh replace-ca trust")
+                .expect(0);
+        assertEquals(
+                "2", shell("grep -c BEGIN ensemble/server-1/conf/tls/ca.crt").text());
+        shell("zkSetup.sh replace-ca retire").expect(1, "replace-ca issue");
+
+        shell("zkSetup.sh replace-ca issue; cmp {company,ensemble}/ca/ca.crt").expect(0);
+        verify("first").expect(0);
+        shell("cp -R first ensemble/late; zkSetup.sh replace-ca retire").expect(1, "late/tls.crt is from another CA");
+        shell("rm -r ensemble/late; zkSetup.sh replace-ca retire").expect(0);
+        verify("first").expect(2);
+        verify("ensemble/operator").expect(0);
+    }
+
+    @Test
+    @Tag("premerge")
+    void theMetricsEndpointNeedsItsPlugin() throws Exception {
+        String count = "; grep -c ^metricsProvider ensemble/server-1/conf/zoo.cfg; rm -r ensemble";
+        shell("zkSetup.sh ensemble zk1 > /dev/null" + count).expect(0, "3");
+        shell("mkdir plugins; ZOOPLUGINDIR=plugins zkSetup.sh ensemble zk1 > /dev/null" + count)
+                .expect(1, "0");
+    }
+
+    @Test
+    void aNewMemberGetsTheCurrentSettingsOrTheirNames() throws Exception {
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
+            int plainPort = Ports.free();
+            ensemble.shell("""
+                            zkSetup.sh ensemble --in-place zk1.example.test
+                            conf=$PWD/ensemble/server-1/conf
+                            sed -i -e /^autopurge/d -e s/^syncLimit=.*/syncLimit=7/ $conf/zoo.cfg
+                            cp $conf/secret $conf/other
+                            printf '%%s\\n' metricsProvider.ssl.keyStore.password=hidden session.secretFile=$conf/other \\
+                              clientPort=%d clientPortAddress=127.0.0.2 >> $conf/zoo.cfg
+                            """.formatted(plainPort)).expect(0);
+            ensemble.start(1);
+            ensemble.await(OPERATOR + "zkTool.sh status", 0, "HEALTHY");
+
+            ensemble.shell("zkSetup.sh member zk2.example.test")
+                    .expect(
+                            1,
+                            "lacks metricsProvider.ssl.keyStore.password",
+                            "lacks clientPortAddress=127.0.0.2",
+                            "session.secretFile names",
+                            "Next, start it");
+            Path conf = directory.toRealPath().resolve("ensemble/server-2/conf");
+            String written = Files.readString(conf.resolve("zoo.cfg"));
+            List<String> expected = List.of(
+                    "syncLimit=7",
+                    "clientPort=" + (plainPort + 1),
+                    "secureClientPort=" + ensemble.port(2281, 2),
+                    "session.secretFile=" + conf.resolve("other"),
+                    "dataDir=" + conf.resolveSibling("data"));
+            assertTrue(written.lines().toList().containsAll(expected), written);
+            assertTrue(written.contains("superDigest=super:"), written);
+            for (String absent : List.of("autopurge.", "syncLimit=5", "***", "127.0.0.2", "server-1")) {
+                assertFalse(written.contains(absent), written);
+            }
+        }
     }
 
     @Test

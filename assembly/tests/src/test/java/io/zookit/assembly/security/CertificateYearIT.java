@@ -239,21 +239,22 @@ class CertificateYearIT {
 
         void rotateCa() throws Exception {
             advanceTo(240);
-            run(documented("-out new.crt").replace("3650", "124"));
-            runUntilLogged(documented("cat new.crt"), RELOADED, 2);
+            run(
+                    "openssl req -config ensemble/ca/openssl.cnf -x509 -extensions authority -newkey rsa:2048 -nodes -days 124"
+                            + " -subj /CN=zookit-ca-short -keyout new.key -out new.crt");
+            runUntilLogged(documented("replace-ca trust") + " new.key new.crt", RELOADED, 2);
             checkHealthy();
-            replaceCertificates(documented("mv new.key"));
+            replaceCertificates(documented("replace-ca issue"));
             checkHealthy();
             assertRefused("leaked");
-            runUntilLogged(documented("-exec cp"), RELOADED, 2);
+            runUntilLogged(documented("replace-ca retire"), RELOADED, 2);
             checkHealthy();
         }
 
         void expireRootCa() throws Exception {
             checkExpiry(364, "CN=zookit-ca-");
-            run(documented("-out new.crt"));
-            runUntilLogged(documented("cat new.crt"), RELOADED, 2);
-            replaceCertificates(documented("mv new.key"));
+            runUntilLogged(documented("replace-ca trust"), RELOADED, 2);
+            replaceCertificates(documented("replace-ca issue"));
             // The expired CA is still in the trust stores, but unused.
             checkHealthy();
         }

@@ -165,6 +165,11 @@ public interface RuntimeInfo {
         return "";
     }
 
+    /** Like {@link #startConfiguration}, with the changes that reloads have applied. */
+    default String currentConfiguration() {
+        return "";
+    }
+
     /** Returns the system properties by name, with secrets replaced by three asterisks. */
     default Map<String, String> properties() {
         return Map.of();

@@ -112,6 +112,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.wire.MemberQuery.Kind;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -412,7 +413,10 @@ public final class Node implements AutoCloseable {
             operators.history().deleteOutdatedIndexes();
         };
         purge = new PurgeJob(retain, parts.storage(), () -> administration.takeSnapshotToReclaim(true));
-        Map<Kind, MemberJob> kinds = Map.of(Kind.HISTORY, operators.history(), Kind.PURGE, purge, Kind.RECLAIM, purge);
+        MemberJob settings =
+                (query, output) -> output.write(runtime.currentConfiguration().getBytes(StandardCharsets.UTF_8));
+        Map<Kind, MemberJob> kinds = Map.of(
+                Kind.HISTORY, operators.history(), Kind.PURGE, purge, Kind.RECLAIM, purge, Kind.SETTINGS, settings);
         jobs = new MemberJobs(kinds, parts.clock(), parts.threads().apply("job"));
         queries = new MemberQueries(
                 parts.clock(),

@@ -26,7 +26,7 @@ public final class QueryExecutor {
             case MEMBERS -> members();
             case STATUS ->
                 Map.of("status", facts.memberStatus(query.argument() == 1).format());
-            case HISTORY, PURGE, RECLAIM -> jobs.start(query);
+            case HISTORY, PURGE, RECLAIM, SETTINGS -> jobs.start(query);
             case JOB_OUTPUT -> jobs.output(query.argument());
             case OWN_SESSIONS, ALL_SESSIONS, SESSION, OWNER, TOP, SLOW_REQUESTS, CLOSE_SESSION, CLOSE_SESSION_NOW ->
                 facts.diagnostics().execute(query, sessions);

@@ -313,6 +313,11 @@ final class ServerRuntimeInfo implements RuntimeInfo {
     }
 
     @Override
+    public String currentConfiguration() {
+        return masked.configuration(running.get());
+    }
+
+    @Override
     public Map<String, String> properties() {
         return masked.properties(systemProperties);
     }

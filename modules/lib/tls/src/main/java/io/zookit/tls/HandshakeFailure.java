@@ -103,7 +103,7 @@ public final class HandshakeFailure {
         }
         if (text.contains("revocation status")) {
             return "cannot determine whether " + peer
-                    + "'s certificate was revoked; see docs/operate/tls.md#revocation";
+                    + "'s certificate was revoked; see docs/operate/certificates.md#revocation-lists";
         }
         if (Stream.of("no subject alternative", "no name matching").anyMatch(text::contains)) {
             return peer + "'s certificate does not match its host; see " + prefix + "hostnameVerification";

@@ -47,7 +47,7 @@ class OcspTest {
         // The responder has stopped, and this certificate has not been checked before.
         SSLException unknown = assertThrows(SSLException.class, () -> connect(server, authority, unverifiable));
         assertEquals(
-                "cannot determine whether the client's certificate was revoked; see docs/operate/tls.md#revocation",
+                "cannot determine whether the client's certificate was revoked; see docs/operate/certificates.md#revocation-lists",
                 HandshakeFailure.reason(unknown).replaceFirst(" \\(.*", ""));
     }
 

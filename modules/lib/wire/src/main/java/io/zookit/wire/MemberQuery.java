@@ -44,6 +44,8 @@ public record MemberQuery(Kind kind, long argument, String path, byte[] payload)
         PURGE,
         /** Starts a job that takes a snapshot, and deletes everything before it. */
         RECLAIM,
+        /** Starts a job whose output is the configuration in effect, as {@code key=value} lines without secrets. */
+        SETTINGS,
         /** The next part of the output of the job whose id is the argument. */
         JOB_OUTPUT,
         /** A kind that only a later build knows. */
@@ -60,9 +62,13 @@ public record MemberQuery(Kind kind, long argument, String path, byte[] payload)
         this(kind, argument, path, new byte[0]);
     }
 
-    /** Returns whether this query reads or deletes stored data, to which no ACL applies. */
+    /** Returns whether this query reads the configuration, or reads or deletes stored data, to which no ACL applies. */
     public boolean requiresSuperuser() {
-        return kind == Kind.HISTORY || kind == Kind.PURGE || kind == Kind.RECLAIM || kind == Kind.JOB_OUTPUT;
+        return kind == Kind.HISTORY
+                || kind == Kind.PURGE
+                || kind == Kind.RECLAIM
+                || kind == Kind.SETTINGS
+                || kind == Kind.JOB_OUTPUT;
     }
 
     /** Returns whether this query closes a session. */

@@ -29,6 +29,7 @@ import io.zookit.cli.ensemble.DrainCommand;
 import io.zookit.cli.ensemble.MemberCommand;
 import io.zookit.cli.ensemble.MoveLeaderCommand;
 import io.zookit.cli.ensemble.ReloadCommand;
+import io.zookit.cli.ensemble.SettingsCommand;
 import io.zookit.cli.files.LogFileCommand;
 import io.zookit.cli.files.SnapshotCompareCommand;
 import io.zookit.cli.files.SnapshotFileCommand;
@@ -90,6 +91,7 @@ public final class Main implements ToolContext {
             TakeoverCommand.class,
             MemberCommand.class,
             ReloadCommand.class,
+            SettingsCommand.class,
             ConvertCommand.class,
             DumpCommand.class,
             VerifyCommand.class,

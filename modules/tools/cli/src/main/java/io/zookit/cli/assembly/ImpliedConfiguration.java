@@ -55,6 +55,16 @@ final class ImpliedConfiguration {
         Files.writeString(file, text.replaceFirst(Pattern.quote(HEADING) + "(plugin\\..*\n)*", ""), ISO_8859_1);
     }
 
+    /** Comments out the metrics endpoint of a sample if the distribution lacks its plugin, and otherwise restores it. */
+    void adjustMetrics(Path sample) throws IOException {
+        boolean isIncluded = plugins.stream()
+                .anyMatch(plugin ->
+                        plugin.kind() == PluginKind.METRICS && plugin.id().equals("prometheus"));
+        String text = TextFiles.read(Files.newInputStream(sample), ISO_8859_1);
+        Files.writeString(
+                sample, text.replaceAll("(?m)^#?(metricsProvider\\.)", isIncluded ? "$1" : "#$1"), ISO_8859_1);
+    }
+
     /** Appends the lines to a file, and returns them. */
     List<String> addTo(Path file) throws IOException {
         Config config = read(file);

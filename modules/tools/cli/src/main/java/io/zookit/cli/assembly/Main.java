@@ -189,6 +189,9 @@ public final class Main extends ToolCommand {
                 requireNoSecret(sample);
             }
         }
+        if (samples.contains(result.production())) {
+            implied.adjustMetrics(result.production());
+        }
         if (config == null && Files.exists(homeConfig.resolve("zoo.cfg"))) {
             copySelection(homeConfig.resolve("zoo.cfg"), source);
         }
