@@ -71,10 +71,18 @@ public final class StatusCommand extends EnsembleCommand {
     private boolean watch;
 
     @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description =
+                    "Repeat until the ensemble is healthy or this time has passed, and print only the last status.")
+    private int waitSeconds;
+
+    @Option(
             names = "--every",
             paramLabel = "DURATION",
             converter = Converters.Seconds.class,
-            description = "The interval of --watch. Default: 2s.")
+            description = "The interval of --watch and --wait. Default: 2s.")
     private int intervalSeconds = 2;
 
     @Option(
@@ -89,11 +97,21 @@ public final class StatusCommand extends EnsembleCommand {
         if (Math.min(intervalSeconds, timeoutSeconds) < 1 || Math.max(intervalSeconds, timeoutSeconds) > SECONDS_MAX) {
             throw invalid("--every and --timeout must be from 1 to " + SECONDS_MAX);
         }
-        EnsembleAccess ensemble = access((int) TimeUnit.SECONDS.toMillis(timeoutSeconds), LOOKUP_LIFETIME);
+        if (waitSeconds < 0 || (waitSeconds > 0 && watch)) {
+            throw invalid("--wait must not be negative, or be combined with --watch");
+        }
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+        EnsembleAccess ensemble =
+                access((int) TimeUnit.SECONDS.toMillis(timeoutSeconds), watch ? LOOKUP_LIFETIME : Duration.ZERO);
         boolean redraws = watch && context().properties().containsKey("zookit.screen");
         PrintWriter out = out();
         while (true) {
             EnsembleStatus status = noWrite ? ensemble.status() : ensemble.statusAfterWrites();
+            long leftNanos = deadlineNanos - System.nanoTime();
+            if (status.health() != EnsembleStatus.Health.HEALTHY && leftNanos > 0) {
+                TimeUnit.NANOSECONDS.sleep(Math.min(leftNanos, TimeUnit.SECONDS.toNanos(intervalSeconds)));
+                continue;
+            }
             if (json) {
                 out.println(JsonWriter.text(status.fields(new StatusPlans().plans(status)), JsonWriter.Style.ASCII));
             } else {
