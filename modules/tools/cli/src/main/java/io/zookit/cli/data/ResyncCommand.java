@@ -139,7 +139,7 @@ public final class ResyncCommand extends EnsembleCommand {
             awaitEndOfElection(config, values.highestEpoch());
             target = checkEnsemble(ensemble, config, values);
         }
-        if (!target.isConfirmed()) {
+        if (target.agreement() == ResyncTarget.Agreement.COPIED) {
             out().println(
                             "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
                                     + " Keep the old data until you have checked the new copy.");

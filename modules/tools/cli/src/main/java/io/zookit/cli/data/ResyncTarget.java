@@ -28,26 +28,28 @@ import java.util.TreeSet;
  * The running ensemble that a stopped member joins.
  *
  * @param config the configuration of the stopped member
- * @param members the leader's membership. Its version is 0 unless it may replace the configured lines
- * @param isVerified false if the lines come from the znode of Apache ZooKeeper, which an old snapshot may have supplied
+ * @param members the leader's membership
  * @param epoch the leader's epoch
- * @param agreeing the servers that have completed a test write, and have the leader's digest
- * @param isConfirmed whether they include a quorum with confirmed data
+ * @param absentVoters the other voters that have not completed a test write with the leader's digest
  */
 record ResyncTarget(
-        Config config,
-        MembershipText members,
-        boolean isVerified,
-        long epoch,
-        Set<Long> agreeing,
-        boolean isConfirmed) {
+        Config config, MembershipText members, Lines kind, long epoch, Set<Long> absentVoters, Agreement agreement) {
+    /** How the leader's membership relates to the configured lines. */
+    enum Lines {
+        /** The stopped member stores it, and it overrides the configured lines. */
+        OVERRIDING,
+        /** The configured lines apply, and must match it. */
+        REQUIRED,
+        /** It comes from the znode of Apache ZooKeeper, which an old snapshot may have supplied. */
+        UNVERIFIED
+    }
 
-    ResyncTarget {
-        // A leader may name itself by the wildcard address, which would lead the stopped member to its own host.
-        if (members.servers().values().stream()
-                .anyMatch(line -> line.quorumAddress().isWildcard())) {
-            members = members.withVersion(0);
-        }
+    /** What it proves that a quorum has the leader's digest. */
+    enum Agreement {
+        /** The members of a quorum have confirmed the data independently. */
+        CONFIRMED,
+        /** The members have copied the data from one another. */
+        COPIED
     }
 
     /**
@@ -75,15 +77,24 @@ record ResyncTarget(
                 .filter(member -> member.report().data().unconfirmed())
                 .forEach(member -> confirmed.remove(member.id()));
         MemberStatus leader = status.leader().orElseThrow().report();
-        boolean isVerified = !leader.has(Note.UNVERIFIED_LINES);
-        long version = config.reconfigEnabled() && isVerified ? running.version() : 0;
+        Set<Long> absentVoters = new HashSet<>(running.voters());
+        absentVoters.removeAll(agreeing);
+        config.withServerId().serverId().ifPresent(absentVoters::remove);
         return new ResyncTarget(
                 config,
-                MembershipText.parse(String.join("\n", running.lines())).withVersion(version),
-                isVerified,
+                MembershipText.parse(String.join("\n", running.lines())).withVersion(running.version()),
+                leader.has(Note.UNVERIFIED_LINES) ? Lines.UNVERIFIED : kindOf(running, config),
                 epochOf(leader),
-                agreeing,
-                running.faultTolerance(confirmed).isPresent());
+                absentVoters,
+                running.faultTolerance(confirmed).isPresent() ? Agreement.CONFIRMED : Agreement.COPIED);
+    }
+
+    /** Classifies a membership that the leader certainly uses. */
+    static Lines kindOf(EnsembleConfig running, Config config) {
+        // A leader may name itself by the wildcard address, which would lead the stopped member to its own host.
+        boolean hasAddresses = running.servers().values().stream()
+                .noneMatch(line -> line.quorumAddress().isWildcard());
+        return config.reconfigEnabled() && running.version() != 0 && hasAddresses ? Lines.OVERRIDING : Lines.REQUIRED;
     }
 
     /** Returns the leader's epoch. Apache ZooKeeper reports only a zxid, which on a leader is always of its own epoch. */
@@ -114,13 +125,13 @@ record ResyncTarget(
 
     /** Returns whether another voter may be a candidate that still counts the stopped member's promise of an epoch. */
     boolean mayMissElection(long acceptedEpoch) {
-        return acceptedEpoch > epoch
-                && members.voters().stream().anyMatch(id -> id != serverId() && !agreeing.contains(id));
+        return acceptedEpoch > epoch && !absentVoters.isEmpty();
     }
 
     /** Returns the value that replaces the member's stored membership. */
     String storedMembership(String before) {
-        return MembershipRules.valueAfterResync(serverId(), lines(), before, members);
+        return MembershipRules.valueAfterResync(
+                serverId(), lines(), before, kind == Lines.OVERRIDING ? members : members.withVersion(0));
     }
 
     void printNextSteps(String file, PrintWriter out) {
@@ -133,7 +144,7 @@ record ResyncTarget(
     }
 
     private void printLines(String file, PrintWriter out) {
-        if (!isVerified) {
+        if (kind == Lines.UNVERIFIED) {
             out.println("The server.N entries in " + file + " differ from /zookeeper/config, which may be outdated."
                     + " Compare them with those in the leader's configuration.");
             return;
@@ -148,11 +159,11 @@ record ResyncTarget(
         }
     }
 
-    /** Returns whether the configured server lines must be changed to match the ensemble. A stored membership with a version replaces the lines. */
+    /** Returns whether the configured server lines must be changed to match the ensemble.  */
     private boolean needsOtherLines() {
         boolean otherVotersMatch = MembershipDifferences.between(otherVoters(lines()), otherVoters(members))
                 .isEmpty();
-        return members.isUnversioned() && !(otherVotersMatch && members.hasSameQuorumAs(lines()));
+        return kind != Lines.OVERRIDING && !(otherVotersMatch && members.hasSameQuorumAs(lines()));
     }
 
     private MembershipText otherVoters(MembershipText all) {

@@ -3,7 +3,10 @@ package io.zookit.cli.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.cli.data.ResyncTarget.Agreement;
+import io.zookit.cli.data.ResyncTarget.Lines;
 import io.zookit.config.Config;
+import io.zookit.health.EnsembleConfig;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipRules.Source;
 import io.zookit.wire.MembershipText;
@@ -35,9 +38,14 @@ class ResyncTargetTest {
     /** Returns the target for server 1. */
     private ResyncTarget target(String configured, String running, boolean isVerified) throws IOException {
         Files.writeString(directory.resolve("myid"), "1");
-        String settings = "initLimit=5\nsyncLimit=2\nclientPort=2181\nstandaloneEnabled=false\ndataDir=" + directory;
+        String settings =
+                "reconfigEnabled=true\ninitLimit=5\nsyncLimit=2\nclientPort=2181\nstandaloneEnabled=false\ndataDir="
+                        + directory;
         Config config = Config.parse("zoo.cfg", configured + settings, Map.of());
-        return new ResyncTarget(config, MembershipText.parse(running), isVerified, 1, Set.of(2L, 3L), true);
+        Lines kind = isVerified
+                ? ResyncTarget.kindOf(EnsembleConfig.parse(running).orElseThrow(), config)
+                : Lines.UNVERIFIED;
+        return new ResyncTarget(config, MembershipText.parse(running), kind, 1, Set.of(), Agreement.CONFIRMED);
     }
 
     private List<String> nextSteps(String configured, String running, boolean isVerified) throws IOException {
