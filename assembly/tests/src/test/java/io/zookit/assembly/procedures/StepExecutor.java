@@ -84,12 +84,10 @@ final class StepExecutor {
             case KEEP_STOPPED -> all -> all.lost().addAll(ids);
             case STOP_DUPLICATE -> all -> all.stop(runningAt(step.lines()));
             case QUERY -> throw new AssertionError("status had the addresses of all hosts");
-            // No firewall separates the hosts.
-            case OPEN_PORTS -> all -> {};
-            case ALIGN_SETTINGS -> all -> configure(ids, intended);
+            case ALIGN_SETTINGS -> checked(step, all -> configure(ids, intended));
             case SET_LINES, RESTORE_LINES -> onEach(ids, host -> setLines(host, step));
-            case RAISE_INIT_LIMIT -> onEach(ids, StepExecutor::raiseInitLimit);
-            case RESTORE_DISK, CORRECT_CAUSE, CHECK_ACCESS -> hostRepair.orElseThrow();
+            case RAISE_INIT_LIMIT -> checked(step, onEach(ids, StepExecutor::raiseInitLimit));
+            case RESTORE_DISK, CORRECT_CAUSE, CHECK_ACCESS -> checked(step, hostRepair.orElseThrow());
             case MOVE_DATA ->
                 onEach(ids, host -> {
                     run(host, step.command());
@@ -101,8 +99,16 @@ final class StepExecutor {
                     RESYNC,
                     FORCE_QUORUM,
                     REPLACE_MEMBERSHIP,
-                    ADD_MEMBER,
-                    CHANGE_MEMBER -> onEach(ids, host -> run(host, step.command()));
+                    ADD_MEMBER -> onEach(ids, host -> run(host, step.command()));
+        };
+    }
+
+    /** Fulfills the precondition of a step, and then runs its check. */
+    private Action checked(Advice.Step step, Action precondition) {
+        return all -> {
+            precondition.applyTo(all);
+            onEach(select(step.servers(), id -> !all.lost().contains(id)), host -> run(host, step.command()))
+                    .applyTo(all);
         };
     }
 

@@ -1,7 +1,5 @@
 package io.zookit.planner;
 
-import static io.zookit.planner.RemedyAction.ADD_MEMBER;
-import static io.zookit.planner.RemedyAction.CHANGE_MEMBER;
 import static io.zookit.planner.RemedyAction.CHECK_CREDENTIALS;
 import static io.zookit.planner.RemedyAction.FORCE_QUORUM;
 import static io.zookit.planner.RemedyAction.KEEP_STOPPED;
@@ -63,20 +61,31 @@ record DataPlans(RunningMembers members) {
         List<Long> unlisted =
                 target == null ? List.of() : without(joining, target.servers().keySet());
         plan.connectingTo(members.addresses(serving));
-        checkCredentials(plan, leader, unlisted);
+        boolean reconfigures = !unlisted.isEmpty() && members.reconfigEnabled(leader);
+        plan.on(reconfigures ? List.of(leader) : List.of(), CHECK_CREDENTIALS);
         elsewhere.forEach(id -> plan.stopDuplicate(members.get(id)));
         plan.on(without(stopped, elsewhere), STOP)
                 .on(removed, KEEP_STOPPED)
                 .on(joining, canResync ? RESYNC : MOVE_DATA);
         if (target == null) {
-            return plan.on(joining, START).build();
+            // The leader withholds the membership, which an emptied server no longer stores.
+            boolean needsLines = !canResync && members.reconfigEnabled(leader);
+            return plan.on(needsLines ? joining : List.of(), RemedyAction.ALIGN_SETTINGS)
+                    .on(joining, START)
+                    .build();
         }
         List<Long> listed = without(joining, unlisted);
         List<Long> outdated = !canResync && members.wereReconfigured()
                 ? listed
                 : listed.stream().filter(id -> needsLinesOf(id, leader)).toList();
         plan.setLines(outdated, target, members).on(listed, START).on(unlisted.isEmpty() ? List.of() : listed, WAIT);
-        addServers(plan, target, unlisted, !canResync, members.reconfigEnabled(leader));
+        EnsembleConfig enlarged = enlarged(target, unlisted);
+        if (reconfigures) {
+            plan.setLines(unlisted, enlarged, members);
+            linesOf(unlisted).forEach(line -> plan.on(List.of(line.id()), START).addMember(line));
+        } else {
+            restartWith(plan, enlarged, unlisted, canResync ? List.of() : members.neededVoters(enlarged, unlisted));
+        }
         return buildWithRemovalNote(removed, plan);
     }
 
@@ -85,10 +94,6 @@ record DataPlans(RunningMembers members) {
                 || members.get(id)
                         .report()
                         .hasOtherLinesThan(members.get(reference).report());
-    }
-
-    private PlanBuilder checkCredentials(PlanBuilder plan, long leader, List<Long> added) {
-        return added.isEmpty() || !members.reconfigEnabled(leader) ? plan : plan.on(List.of(leader), CHECK_CREDENTIALS);
     }
 
     private static Plan buildWithRemovalNote(List<Long> removed, PlanBuilder plan) {
@@ -165,7 +170,7 @@ record DataPlans(RunningMembers members) {
 
     /**
      * Returns the plan that forces a quorum from the data of one member. The other running members then rejoin. If they kept their data, a majority
-     * of them would form a second ensemble.
+     * of them would form a second ensemble. No step needs credentials, which could not be checked without a quorum.
      */
     private Plan force(PlanBuilder plan, long id) {
         List<Long> survivor = List.of(id);
@@ -174,66 +179,66 @@ record DataPlans(RunningMembers members) {
                 .orElse(List.of());
         List<Long> remaining = without(members.ids(), removed);
         List<Long> others = without(remaining, survivor);
-        boolean reconfigEnabled = members.reconfigEnabled(id);
-        plan.keeping(survivor)
-                .connectingTo(members.addresses(survivor))
-                .on(absentVoters(id), KEEP_STOPPED)
-                .on(members.ids(), STOP);
+
+        plan.keeping(survivor).on(absentVoters(id), KEEP_STOPPED).on(members.ids(), STOP);
+
         if (members.standalone().contains(id)) {
             members.membership(id).ifPresent(lines -> plan.setLines(survivor, members.withAddresses(lines), members));
         }
-        plan.on(survivor, FORCE_QUORUM, START).on(reconfigEnabled && !others.isEmpty() ? survivor : List.of(), WAIT);
-        checkCredentials(plan, id, others).on(removed, KEEP_STOPPED).on(others, MOVE_DATA);
+        plan.on(survivor, FORCE_QUORUM, START).on(removed, KEEP_STOPPED).on(others, MOVE_DATA);
         ServerLine own = members.line(id).orElse(null);
         if (own == null) {
             return buildWithRemovalNote(removed, plan);
         }
         EnsembleConfig forced =
                 new EnsembleConfig(new TreeMap<>(Map.of(id, own.withVote(true))), Map.of(), Map.of(), 0);
-        EnsembleConfig enlarged = addServers(plan, forced, others, true, reconfigEnabled);
+        EnsembleConfig enlarged = enlarged(forced, others);
+        restartWith(plan, enlarged, others, members.neededVoters(enlarged, others));
         // The survivor was an observer, and force-quorum has made it a voter. Restore its role now that there are other
         // voters.
         if (!own.voter() && enlarged.voters().size() > 1) {
-            if (reconfigEnabled) {
-                plan.reconfigure(CHANGE_MEMBER, own);
-            } else {
-                plan.on(remaining, WAIT, STOP)
-                        .setLines(remaining, enlarged.with(own), members)
-                        .on(remaining, START);
-            }
+            plan.on(remaining, WAIT, STOP).setLines(remaining, enlarged.with(own), members);
+            replaceMembership(plan, remaining).on(remaining, START);
         }
         return buildWithRemovalNote(removed, plan);
     }
 
-    /**
-     * Adds stopped servers without data to an ensemble, and returns its new membership. No majority of empty servers starts together,
-     * because it could form an ensemble of its own.
-     *
-     * @param areEmptied false after {@code resync}, whose servers vote only for a member with data
-     */
-    private EnsembleConfig addServers(
-            PlanBuilder plan, EnsembleConfig before, List<Long> added, boolean areEmptied, boolean reconfigEnabled) {
-        List<ServerLine> lines = added.stream()
+    /** Returns the lines of some servers, those of voters first. */
+    private List<ServerLine> linesOf(List<Long> ids) {
+        return ids.stream()
                 .flatMap(id -> members.line(id).stream())
                 .sorted(Comparator.comparing(line -> !line.voter()))
                 .toList();
+    }
+
+    private EnsembleConfig enlarged(EnsembleConfig before, List<Long> added) {
         EnsembleConfig after = before;
-        for (ServerLine line : lines) {
+        for (ServerLine line : linesOf(added)) {
             after = after.with(line);
         }
-        if (reconfigEnabled) {
-            plan.setLines(added, after, members);
-            lines.forEach(line -> plan.on(List.of(line.id()), START).reconfigure(ADD_MEMBER, line));
-        } else if (!lines.isEmpty()) {
+        return after;
+    }
+
+    /**
+     * Restarts an ensemble with some stopped servers without data. No majority of empty servers starts together, because it could form an
+     * ensemble of its own.
+     *
+     * @param voting those that must vote although they are empty. After {@code resync}, a server votes for a member with data by itself
+     */
+    private void restartWith(PlanBuilder plan, EnsembleConfig after, List<Long> added, List<Long> voting) {
+        if (!linesOf(added).isEmpty()) {
             List<Long> all = members.ids().stream()
                     .filter(after.servers().keySet()::contains)
                     .toList();
             List<Long> present = without(all, added);
-            plan.on(present, STOP)
-                    .setLines(all, after, members)
-                    .startInOrder(present, areEmptied ? members.neededVoters(after, added) : List.of(), added);
+            plan.on(present, STOP).setLines(all, after, members);
+            replaceMembership(plan, present).startInOrder(present, voting, added);
         }
-        return after;
+    }
+
+    /** With {@code reconfigEnabled}, the stored membership would override the new lines. */
+    private PlanBuilder replaceMembership(PlanBuilder plan, List<Long> ids) {
+        return plan.on(ids.stream().filter(members::reconfigEnabled).toList(), RemedyAction.REPLACE_MEMBERSHIP);
     }
 
     private Collection<Long> absentVoters(long id) {

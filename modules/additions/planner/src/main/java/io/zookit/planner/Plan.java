@@ -30,14 +30,14 @@ public record Plan(
     /**
      * One step, which is complete for all its servers before the next one starts.
      *
-     * @param command the program and its arguments, or an empty list. If it has {@link RemedyAction#CONFIG}, it runs on each server
+     * @param command the program and its arguments. If it has {@link RemedyAction#CONFIG}, it runs on each server
      * @param lines the server lines to set, or the client address of the duplicate to stop
      */
     public record Step(RemedyAction action, List<Long> servers, List<String> command, List<String> lines) {
         /** Returns the instruction with its {@link #shell} command. */
         public String text() {
             String target = names(servers) + (action == RemedyAction.STOP_DUPLICATE ? ", at " + lines.get(0) : "");
-            return action.describe(target) + (command.isEmpty() ? "." : ": " + shell());
+            return action.describe(target) + ": " + shell();
         }
 
         /** Returns the command for a shell in which {@code CONFIG} is the path of the server's {@code zoo.cfg}. */
@@ -57,7 +57,7 @@ public record Plan(
             fields.put("action", action.code());
             fields.put("servers", servers);
             fields.put("command", needsShell ? List.of() : command);
-            fields.put("shell", command.isEmpty() ? null : shell());
+            fields.put("shell", shell());
             fields.put("lines", lines);
             fields.put("text", text());
             return fields;

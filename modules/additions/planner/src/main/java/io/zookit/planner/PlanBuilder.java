@@ -17,6 +17,7 @@ final class PlanBuilder {
     private final Remedy remedy;
     private final String summary;
     private final List<Plan.Step> steps = new ArrayList<>();
+    private final List<String> preconditions = new ArrayList<>();
     private List<Long> kept = List.of();
     private String addresses = RemedyAction.ADDRESSES;
 
@@ -27,6 +28,13 @@ final class PlanBuilder {
 
     PlanBuilder keeping(Collection<Long> servers) {
         kept = List.copyOf(servers);
+        return this;
+    }
+
+    PlanBuilder requiringOpenPorts(Collection<Long> servers) {
+        if (!servers.isEmpty()) {
+            preconditions.add("The election and quorum ports are open to and from " + Plan.names(servers) + ".");
+        }
         return this;
     }
 
@@ -52,9 +60,8 @@ final class PlanBuilder {
                 List.of(String.valueOf(server.address())));
     }
 
-    /** Adds a step whose command takes a server line. */
-    PlanBuilder reconfigure(RemedyAction action, ServerLine line) {
-        return add(action, List.of(line.id()), List.of(text(line)), List.of());
+    PlanBuilder addMember(ServerLine line) {
+        return add(RemedyAction.ADD_MEMBER, List.of(line.id()), List.of(text(line)), List.of());
     }
 
     /**
@@ -106,7 +113,7 @@ final class PlanBuilder {
     }
 
     Plan build() {
-        return new Plan(remedy, summary, List.of(), List.copyOf(steps), kept, List.of());
+        return new Plan(remedy, summary, List.copyOf(preconditions), List.copyOf(steps), kept, List.of());
     }
 
     private PlanBuilder add(RemedyAction action, Collection<Long> servers, List<String> operands, List<String> lines) {

@@ -2,7 +2,6 @@ package io.zookit.planner;
 
 import static io.zookit.planner.RemedyAction.ALIGN_SETTINGS;
 import static io.zookit.planner.RemedyAction.MOVE_DATA;
-import static io.zookit.planner.RemedyAction.OPEN_PORTS;
 import static io.zookit.planner.RemedyAction.START;
 import static io.zookit.planner.RemedyAction.STOP;
 import static io.zookit.planner.RemedyAction.WAIT;
@@ -100,7 +99,9 @@ public final class Planner {
         // Servers that wait with other lines could form a quorum of their own once their ids are free.
         List<Long> losers = members.ids(server -> server.state() == MemberState.SERVING
                 ? !side.contains(server.address())
-                : hasConflict(server) || server.report().hasOtherLinesThan(leader.report()));
+                : hasConflict(server)
+                        || RunningMembers.isStandalone(server)
+                        || server.report().hasOtherLinesThan(leader.report()));
         return combine(List.of(
                 duplicates(),
                 members.ids(server -> side.get(0).equals(server.address())).stream()
@@ -318,7 +319,7 @@ public final class Planner {
                         || server.report().hasOtherLinesThan(members.get(leader).report())));
         List<Long> misconfigured = without(ids, blocked);
         PlanBuilder plan = new PlanBuilder(Remedy.RECONNECT_MEMBER, "Connect " + Plan.names(ids) + " to the leader.")
-                .on(without(ids, otherLines), OPEN_PORTS)
+                .requiringOpenPorts(without(ids, otherLines))
                 .on(misconfigured, STOP);
         Optional<EnsembleConfig> lines = members.get(leader).report().config().map(members::withAddresses);
         List<Long> elsewhere = lines.map(known -> members.elsewhere(known, ids)).orElse(List.of());
@@ -326,7 +327,9 @@ public final class Planner {
                 .filter(id -> lines.isPresent() && lines.get().servers().containsKey(id))
                 .toList();
         lines.ifPresent(known -> plan.setLines(listed, known, members));
-        plan.on(without(misconfigured, listed), ALIGN_SETTINGS).on(misconfigured, START);
+        plan.on(without(misconfigured, listed), ALIGN_SETTINGS)
+                .on(misconfigured, START)
+                .on(without(ids, misconfigured), WAIT);
         String summary = "If an address in the server.N entries of server " + leader
                 + " is outdated, correct it on all members.";
         List<Plan> plans = List.of(plan.build(), reconnectAll(summary, List.of()));
@@ -345,8 +348,10 @@ public final class Planner {
         String note = members.ids().stream().anyMatch(members::reconfigEnabled)
                 ? " With reconfigEnabled=true, new entries apply only if all members stop first."
                 : "";
+        Set<Long> all = new TreeSet<>(Plan.concat(members.ids(), absent));
         return new PlanBuilder(Remedy.RECONNECT_ALL, summary + note)
-                .on(new TreeSet<>(Plan.concat(members.ids(), absent)), STOP, OPEN_PORTS, ALIGN_SETTINGS, START)
+                .requiringOpenPorts(all)
+                .on(all, ALIGN_SETTINGS, STOP, START)
                 .build();
     }
 

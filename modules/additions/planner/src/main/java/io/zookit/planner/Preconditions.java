@@ -2,50 +2,46 @@ package io.zookit.planner;
 
 import io.zookit.health.Alarm;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Derives from the steps of a plan what they need, so that it does not fail after it has set data aside. */
 final class Preconditions {
+    private static final Set<RemedyAction> EDITS =
+            Set.of(RemedyAction.SET_LINES, RemedyAction.RESTORE_LINES, RemedyAction.FORCE_QUORUM);
+
     private Preconditions() {}
 
-    /** Returns a plan with its preconditions, and with a check of the disks before any server is stopped. */
+    /** Returns a plan with its preconditions, whose checks precede all other steps. */
     static Plan addTo(Plan plan, RunningMembers members) {
-        List<String> needs = new ArrayList<>();
         List<Plan.Step> steps = new ArrayList<>(plan.steps());
-        members.standalone()
-                .forEach(id -> needs.add("The standalone server at "
-                        + members.get(id).address() + " is server " + id + " of this ensemble, as in its file myid."));
-        List<Long> replaced = servers(plan, step -> step.action().replacesData());
+        List<Long> replaced = servers(steps, step -> step.action().replacesData());
         if (!replaced.isEmpty()) {
-            List<Long> full = members.ids(server ->
-                    server.report().raises(Alarm.DISK_LOW) || server.report().raises(Alarm.SAVE_FAILING));
-            needs.add("A second copy of the data fits on " + Plan.names(replaced) + ", because the old data is kept."
-                    + (full.isEmpty() ? "" : " Free disk space on " + Plan.names(full) + "."));
-            steps.add(
-                    firstStop(steps),
-                    new Plan.Step(RemedyAction.CHECK_DISK, replaced, RemedyAction.CHECK_DISK.command(), List.of()));
+            steps.add(new Plan.Step(RemedyAction.CHECK_DISK, replaced, RemedyAction.CHECK_DISK.command(), List.of()));
         }
-        if (!servers(plan, step -> step.action() == RemedyAction.ADD_MEMBER).isEmpty()) {
-            needs.add(
-                    "Each zoo.cfg defines a superuser, and ZK_AUTH has its credentials; see \"Credentials\" in docs/runbook.md.");
-        }
-        List<Long> edited = servers(plan, step -> switch (step.action()) {
-            case SET_LINES, RESTORE_LINES, FORCE_QUORUM -> true;
-            default -> false;
-        });
+        steps.sort(Comparator.comparing(step -> !step.action().isCheck()));
+        List<String> needs = new ArrayList<>(plan.preconditions());
+        members.standalone()
+                .forEach(
+                        id -> needs.add(
+                                "The standalone server at " + members.get(id).address() + " is server " + id
+                                        + " of this ensemble, as in its file myid. Otherwise stop it, and run zkTool.sh status again."));
+        steps.forEach(step -> condition(step, members).ifPresent(needs::add));
+        List<Long> edited = servers(steps, step -> EDITS.contains(step.action()));
         if (!edited.isEmpty()) {
             needs.add("You may change zoo.cfg on " + Plan.names(edited)
                     + ". If it is read-only, a step prints the cp command that completes it.");
         }
-        if (steps.stream()
-                .flatMap(step -> step.command().stream())
-                .anyMatch(word -> word.contains(PlanBuilder.UNKNOWN_ADDRESS))) {
+        if (!servers(steps, step -> step.shell().contains(PlanBuilder.UNKNOWN_ADDRESS))
+                .isEmpty()) {
             needs.add("You have replaced " + PlanBuilder.UNKNOWN_ADDRESS + " in the steps, and added any client port."
                     + " No member reports these addresses; see \"Member status\" in docs/reference/admin-commands.md.");
         }
         List<Long> withTool =
-                servers(plan, step -> step.command().containsAll(List.of("zkTool.sh", RemedyAction.CONFIG)));
+                servers(steps, step -> step.command().containsAll(List.of("zkTool.sh", RemedyAction.CONFIG)));
         List<Long> foreign = members.ids(server ->
                 withTool.contains(server.id()) && server.report().software().instance() == null);
         if (!foreign.isEmpty()) {
@@ -55,17 +51,40 @@ final class Preconditions {
         return new Plan(plan.remedy(), plan.summary(), needs, steps, plan.kept(), plan.unknowns());
     }
 
-    private static List<Long> servers(Plan plan, Predicate<Plan.Step> selected) {
-        return plan.steps().stream()
+    /** Returns what the operator must provide for a step, because no member can report it or do it. */
+    private static Optional<String> condition(Plan.Step step, RunningMembers members) {
+        String servers = Plan.names(step.servers());
+        List<Long> full = members.ids(server ->
+                server.report().raises(Alarm.DISK_LOW) || server.report().raises(Alarm.SAVE_FAILING));
+        return Optional.ofNullable(
+                switch (step.action()) {
+                    case QUERY ->
+                        "ZK_SERVER has the client addresses of all servers, and you have the TLS settings for "
+                                + servers + ".";
+                    case RESTORE_DISK -> "You have restored the disk of dataDir and dataLogDir on " + servers + ".";
+                    case CORRECT_CAUSE -> "You have corrected the reported cause on " + servers + ".";
+                    case ALIGN_SETTINGS ->
+                        "The zoo.cfg of " + servers
+                                + " has the ensemble's current server.N entries and security settings.";
+                    case RAISE_INIT_LIMIT -> "You have raised initLimit in the zoo.cfg of " + servers + ".";
+                    case CHECK_ACCESS ->
+                        "The ensemble accepts the credentials of " + servers
+                                + ", and its connections to the election and quorum ports.";
+                    case CHECK_CREDENTIALS ->
+                        "ZK_AUTH has the credentials of a superuser; see \"Credentials\" in docs/runbook.md.";
+                    case CHECK_DISK ->
+                        "A second copy of the data fits on " + servers + ", because the old data is kept."
+                                + (full.isEmpty() ? "" : " Free disk space on " + Plan.names(full) + ".");
+                    default -> null;
+                });
+    }
+
+    private static List<Long> servers(List<Plan.Step> steps, Predicate<Plan.Step> selected) {
+        return steps.stream()
                 .filter(selected)
                 .flatMap(step -> step.servers().stream())
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    /** Data is replaced only on a stopped server, so there is such a step. */
-    private static int firstStop(List<Plan.Step> steps) {
-        return steps.stream().map(Plan.Step::action).toList().indexOf(RemedyAction.STOP);
     }
 }

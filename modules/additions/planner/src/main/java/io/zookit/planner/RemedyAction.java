@@ -11,8 +11,6 @@ public enum RemedyAction {
     RESTART("Restart %s, one server at a time", "zkServer.sh restart CONFIG"),
     KEEP_STOPPED("Keep %s from starting. If a host can be reached, run there", "zkServer.sh stop CONFIG"),
     STOP_DUPLICATE("Stop the second %s, and do not start it with that id again", "zkServer.sh stop CONFIG"),
-    CHECK_DISK("Check the disk space and the permissions on %s", "zkTool.sh resync CONFIG --dry-run"),
-    CHECK_CREDENTIALS("Check that you may add members to %s", "zkTool.sh member check --server ADDRESSES"),
     SET_LINES("Replace the server.N entries in zoo.cfg on %s", "zkTool.sh set-members CONFIG"),
     RESTORE_LINES("Restore the server.N entries from before the edit on %s", "zkTool.sh set-members CONFIG"),
     MOVE_DATA("Move the data to data.until-TIME on %s", "zkTool.sh resync CONFIG --force"),
@@ -21,17 +19,17 @@ public enum RemedyAction {
     FORCE_QUORUM("Make %s the only voter, which expires all sessions", "zkTool.sh force-quorum CONFIG --yes"),
     REPLACE_MEMBERSHIP("Replace the stored membership on %s", "zkTool.sh stored-membership --replace CONFIG"),
     ADD_MEMBER("Add %s to the ensemble", "zkTool.sh member add --server ADDRESSES"),
-    CHANGE_MEMBER("Give %s its former role", "zkTool.sh member add --replace --server ADDRESSES"),
+    QUERY("Query %s again", "zkTool.sh status"),
 
-    // These actions need what no member can report, such as the rules of a firewall or the right password.
+    // These actions change nothing. Each checks one of the plan's preconditions, before any other step.
 
-    QUERY("Run zkTool.sh status again, with the addresses and the TLS settings for %s", ""),
-    OPEN_PORTS("Open the election and quorum ports to and from %s", ""),
-    ALIGN_SETTINGS("Give %s the ensemble's current server.N entries and security settings", ""),
-    RAISE_INIT_LIMIT("Raise initLimit on %s", ""),
-    RESTORE_DISK("Restore the disk of dataDir and dataLogDir on %s", ""),
-    CORRECT_CAUSE("Correct the reported cause on %s", ""),
-    CHECK_ACCESS("Check the credentials of %s, and its access to the election and quorum ports", "");
+    RESTORE_DISK("Check the storage of %s", "zkTool.sh check-config CONFIG"),
+    CORRECT_CAUSE("Check that the repair can move the data on %s", "zkTool.sh resync CONFIG --dry-run"),
+    ALIGN_SETTINGS("Check the configuration of %s", "zkTool.sh check-config CONFIG --config-only"),
+    RAISE_INIT_LIMIT("Check the configuration of %s", "zkTool.sh check-config CONFIG --config-only"),
+    CHECK_ACCESS("Check the configuration of %s", "zkTool.sh check-config CONFIG --config-only"),
+    CHECK_CREDENTIALS("Check that you may add members to %s", "zkTool.sh member check --server ADDRESSES"),
+    CHECK_DISK("Check the disk space and the permissions on %s", "zkTool.sh resync CONFIG --dry-run");
 
     /** The placeholder in a {@link #command} for the {@code zoo.cfg} of the server on which it runs. */
     public static final String CONFIG = "CONFIG";
@@ -51,14 +49,19 @@ public enum RemedyAction {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the program and its arguments without any server lines, or an empty list if no command performs the action. */
+    /** Returns the program and its arguments without any server lines. */
     public List<String> command() {
-        return command.isEmpty() ? List.of() : List.of(command.split(" "));
+        return List.of(command.split(" "));
     }
 
     /** Returns whether the action sets a server's data aside. */
     boolean replacesData() {
         return this == MOVE_DATA || this == RESYNC || this == FORCE_QUORUM;
+    }
+
+    /** Returns whether the action only checks a precondition. */
+    boolean isCheck() {
+        return compareTo(RESTORE_DISK) >= 0;
     }
 
     String describe(String servers) {

@@ -48,7 +48,7 @@ final class RunningMembers {
                 .toList();
         for (Member server : sorted) {
             Long id = server.id() == null ? server.report().id() : server.id();
-            if (id != null && byId.putIfAbsent(id, server.withId(id)) != null) {
+            if (id != null && !isStandalone(server) && byId.putIfAbsent(id, server.withId(id)) != null) {
                 duplicates.add(server.withId(id));
             }
         }
@@ -243,13 +243,20 @@ final class RunningMembers {
     }
 
     /**
-     * Returns whether a reconfiguration has changed the membership. A read-only or generated {@code zoo.cfg} then still has the old lines, with
+     * Returns whether a reconfiguration may have changed the membership. A read-only or generated {@code zoo.cfg} then still has the old lines, with
      * which an emptied member could start an ensemble of its own.
      */
     boolean wereReconfigured() {
-        return byId.values().stream()
-                .flatMap(server -> server.report().config().stream())
-                .anyMatch(config -> Zxid.counter(config.version()) != 0);
+        return ids().stream().anyMatch(id -> {
+            MemberStatus report = get(id).report();
+            // Earlier releases omit the version if they withhold the addresses.
+            boolean isUnknown =
+                    report.config().isEmpty() && report.software().instance() == null && reconfigEnabled(id);
+            return isUnknown
+                    || report.membership()
+                            .filter(own -> Zxid.counter(own.version()) != 0)
+                            .isPresent();
+        });
     }
 
     boolean isDamaged(long id) {

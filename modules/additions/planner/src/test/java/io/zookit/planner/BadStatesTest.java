@@ -36,6 +36,9 @@ class BadStatesTest {
     /** A plan may leave a conflict or a wait that only the next status can see. */
     private static final int ROUNDS_MAX = 4;
 
+    /** The number of further orders of the addresses, for a fifth of the states. The others get one. */
+    private static final int ORDERS = 10;
+
     private final Set<Remedy> executed = EnumSet.noneOf(Remedy.class);
     private final Set<Health> seen = EnumSet.noneOf(Health.class);
     private final StringBuilder trace = new StringBuilder();
@@ -77,14 +80,12 @@ class BadStatesTest {
         EnsembleModel model = generate(seed);
         EnsembleStatus status = status(model, seed);
         seen.add(status.health());
-        assertEquals(fields(status), fields(status(model, seed + 1)), "the order of the addresses matters");
-        assertEquals(model.leaders().size() > 1, status.splitBrain());
-        if (status.faultTolerance() != null && !status.standalone()) {
-            assertEquals(1, model.leaders().size(), status::summary);
-            assertSurvives(seed, status.faultTolerance());
+        for (int order = 1; order <= (seed % 10 < 2 ? ORDERS : 1); order++) {
+            assertEquals(fields(status), fields(status(model, seed + order)), "the order of the addresses matters");
         }
-        if (status.health() == Health.HEALTHY && !status.standalone()) {
-            assertEquals(model.hosts, model.hosts(host -> host.leader != null));
+        assertMatches(model, status);
+        if (status.faultTolerance() != null && !status.standalone()) {
+            assertSurvives(seed, status.faultTolerance(), List.of());
         }
         List<Plan> plans = Planner.plans(status);
         for (int i = 0; i < plans.size(); i++) {
@@ -94,9 +95,7 @@ class BadStatesTest {
                             || plans.get(i - 1).kept().isEmpty(),
                     "a loss comes first");
             assertRunsAsPrinted(plans.get(i));
-            if (namesTheRightHosts(model, plans.get(i))) {
-                follow(generate(seed), plans.get(i));
-            }
+            follow(generate(seed), plans.get(i));
         }
         recover(generate(seed), seed);
     }
@@ -131,40 +130,60 @@ class BadStatesTest {
         return status.fields(new StatusPlans().plans(status));
     }
 
-    /** The worst case is the loss of the leader, and then of members that could take part in an election. */
-    private void assertSurvives(int seed, int failures) {
+    /** Requires the true number of leaders, and a finding for each host that is not part of the ensemble. */
+    private static void assertMatches(EnsembleModel model, EnsembleStatus status) {
+        assertEquals(model.leaders().size() > 1, status.splitBrain());
+        if (!status.splitBrain() && !status.standalone()) {
+            assertEquals(model.leaders().size() == 1, status.faultTolerance() != null, status::summary);
+            List<Host> faulty = model.hosts(host -> host.leader == null || host.cannotSave);
+            assertEquals(faulty.isEmpty(), status.health() == Health.HEALTHY, status::toString);
+            for (Host host : model.leaders().isEmpty() ? List.<Host>of() : faulty) {
+                assertTrue(
+                        status.problems().stream()
+                                .anyMatch(problem -> problem.startsWith(host.name + ":")
+                                        || problem.startsWith("Server " + host.id + " ")),
+                        () -> host.name + " is not reported: " + status.problems());
+            }
+        }
+    }
+
+    /** Requires a leader with all writes after each combination of further failures, given as indexes of the hosts. */
+    private void assertSurvives(int seed, int failures, List<Integer> failed) {
         EnsembleModel model = generate(seed);
         Host leader = model.leaders().get(0);
-        model.hosts(host -> host.leader == leader).stream()
-                .sorted(Comparator.comparing((Host host) -> host != leader)
-                        .thenComparing(host -> host.cannotSave || host.displacesMember))
-                .limit(failures)
-                .forEach(Host::stop);
+        failed.forEach(index -> model.hosts.get(index).stop());
         model.settle();
         assertTrue(
                 model.leaders().stream().anyMatch(next -> next.log.containsAll(leader.log)),
-                () -> "no quorum after " + failures + " failures:\n" + model);
+                () -> "no quorum after the failure of " + failed + ":\n" + model);
+        int first = failed.isEmpty() ? 0 : failed.get(failed.size() - 1) + 1;
+        for (int index = first; index < model.hosts.size() && failed.size() < failures; index++) {
+            assertSurvives(seed, failures, Plan.concat(failed, List.of(index)));
+        }
     }
 
     private static void assertRunsAsPrinted(Plan plan) {
-        boolean isChecked = false;
-        boolean hasReplacedData = false;
+        List<Plan.Step> checks =
+                plan.steps().stream().takeWhile(step -> step.action().isCheck()).toList();
         for (Plan.Step step : plan.steps()) {
-            isChecked |= step.action() == RemedyAction.CHECK_DISK;
-            hasReplacedData |= step.action().replacesData();
-            assertTrue(!hasReplacedData || (isChecked && !plan.preconditions().isEmpty()), step::text);
-            assertFalse(hasReplacedData && step.command().isEmpty(), step::text);
-            assertFalse(step.text().contains(RemedyAction.ADDRESSES), step::text);
+            assertEquals(step.action().isCheck(), checks.contains(step), step::text);
+            assertTrue(
+                    !step.action().replacesData()
+                            || checks.stream()
+                                    .anyMatch(check -> check.action() == RemedyAction.CHECK_DISK
+                                            && check.servers().containsAll(step.servers())),
+                    step::text);
+            assertFalse(step.command().isEmpty() || step.text().contains(RemedyAction.ADDRESSES), step::text);
         }
+        assertTrue(plan.preconditions().size() >= checks.size(), plan::toString);
     }
 
     /** Follows the first plan that can work, until one ensemble serves on all running hosts. No host of the model has wrong settings. */
     private void recover(EnsembleModel model, int seed) {
         for (int round = 0; round < ROUNDS_MAX; round++) {
-            List<Plan> plans = Planner.plans(status(model, seed));
-            if (!plans.stream().allMatch(plan -> namesTheRightHosts(model, plan))) {
-                return;
-            }
+            EnsembleStatus status = status(model, seed);
+            assertMatches(model, status);
+            List<Plan> plans = Planner.plans(status);
             Map<Long, Host> operated = hostsById(model);
             plans.stream()
                     .min(Comparator.comparing((Plan plan) -> plan.steps().stream()
@@ -176,7 +195,9 @@ class BadStatesTest {
         if (!model.hosts(host -> host.running && !host.isStandalone() && !host.log.isEmpty())
                 .isEmpty()) {
             assertEquals(1, model.leaders().size(), "the plans do not end with one leader");
-            // A standalone or empty server that the ensemble does not list is only reported.
+            assertMatches(model, status(model, seed));
+            // A standalone or empty server that the ensemble does not list may be unrelated, so it gets a finding and
+            // no plan.
             assertEquals(
                     List.of(),
                     model.hosts(host -> host.running
@@ -192,11 +213,12 @@ class BadStatesTest {
                 .anyMatch(step -> step.servers().stream().anyMatch(id -> operated.get(id).lost));
     }
 
-    /** Evaluates the precondition that a standalone server is the member with its id, which is false for a host that has been replaced. */
-    private static boolean namesTheRightHosts(EnsembleModel model, Plan plan) {
-        return model.hosts(host -> host.running && host.isStandalone()).stream()
-                .filter(host -> plan.preconditions().stream().anyMatch(need -> need.contains(" at " + host.name + ":")))
-                .noneMatch(host -> plan.steps().stream()
+    /** Returns the standalone servers that a precondition takes for members, although their hosts have been replaced. */
+    private static List<Host> mistakenHosts(EnsembleModel model, Plan plan) {
+        return model.hosts(host -> host.running
+                && host.isStandalone()
+                && plan.preconditions().stream().anyMatch(need -> need.contains(" at " + host.name + ":"))
+                && plan.steps().stream()
                         .flatMap(step -> step.lines().stream())
                         .anyMatch(line ->
                                 line.startsWith("server." + host.id + "=") && !line.contains("=" + host.name + ":")));
@@ -215,6 +237,15 @@ class BadStatesTest {
 
     /** Executes a plan, and requires the writes that it promises. */
     private void follow(EnsembleModel model, Plan plan) {
+        List<Host> mistaken = mistakenHosts(model, plan);
+        if (!mistaken.isEmpty()) {
+            // The precondition names this alternative.
+            mistaken.forEach(host -> {
+                host.stop();
+                host.lost = true;
+            });
+            return;
+        }
         executed.add(plan.remedy());
         trace.append(plan.summary()).append(' ').append(plan.loss()).append('\n');
         List<Host> running = model.hosts(host -> host.running);
@@ -302,7 +333,7 @@ class BadStatesTest {
             // The operator fulfills the plan's precondition.
             case CHECK_DISK -> model.hosts.forEach(each -> each.cannotSave = false);
             case RESTORE_DISK -> host.cannotSave = false;
-            case WAIT, OPEN_PORTS, ALIGN_SETTINGS, STOP_DUPLICATE -> {}
+            case WAIT, ALIGN_SETTINGS, STOP_DUPLICATE -> {}
             default -> throw new AssertionError("No state needs the step " + step.text());
         }
     }

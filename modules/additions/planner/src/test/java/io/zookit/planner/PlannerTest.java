@@ -187,7 +187,7 @@ class PlannerTest {
         absent(MemberState.UNREACHABLE, 3, 4, 5);
         assertPlans(
                 "start 345",
-                "stop 12345, open_ports 12345, align_settings 12345, start 12345",
+                "align_settings 12345, stop 12345, start 12345",
                 "keep_stopped 345, stop 12, force_quorum 2, start 2, move_data 1, stop 2, set_lines 12, create_initialize 1,"
                         + " start 2, start 1; keeps 2");
         assertEquals("No write is lost.", plans().get(0).loss());
@@ -219,8 +219,11 @@ class PlannerTest {
         assertEquals(
                 "check_credentials check_disk stop resync set_lines start add_member",
                 plan.steps().stream().map(step -> step.action().code()).collect(Collectors.joining(" ")));
-        assertTrue(plan.preconditions().get(0).endsWith("Free disk space on server 2."), plan::toString);
-        assertTrue(plan.preconditions().get(1).contains("superuser"), plan::toString);
+        assertTrue(plan.preconditions().get(0).contains("superuser"), plan::toString);
+        assertTrue(plan.preconditions().get(1).endsWith("Free disk space on server 2."), plan::toString);
+        assertEquals(
+                "Add server 2 to the ensemble: zkTool.sh member add --server zk1:2181 server.2=zk2:2888:3888:participant",
+                step(0, RemedyAction.ADD_MEMBER).text());
         assertEquals(
                 "zkServer.sh --config \"$(dirname \"$CONFIG\")\" start \"$CONFIG\"",
                 step(0, RemedyAction.START).shell());
@@ -265,7 +268,7 @@ class PlannerTest {
     void aRunningMajorityThatCannotConnectGetsAFullStop() {
         reconfigEnabled = true;
         Stream.of(1, 2, 3).forEach(id -> waiting(id, id == 1 ? CANNOT_JOIN : NO_QUORUM));
-        assertPlans("stop 123, open_ports 123, align_settings 123, start 123");
+        assertPlans("align_settings 123, stop 123, start 123");
     }
 
     @Test
@@ -283,12 +286,10 @@ class PlannerTest {
         serving(1, 1, 3, 1, 2);
         waiting(4, CONFLICT_WITH_LEADER);
         assertPlans(
-                "stop 1234, force_quorum 4, start 4, wait 4, check_credentials 4, move_data 123, set_lines 123, start 1, add_member 1, start 2, add_member 2,"
-                        + " start 3, add_member 3, change_member 4; keeps 4",
+                "stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, replace_membership 4, create_initialize 12, start 4, start 12,"
+                        + " wait 12, start 3, wait 1234, stop 1234, set_lines 1234, replace_membership 1234, start 1234; keeps 4",
                 "stop 4, resync 4, start 4; keeps 3");
-        assertEquals(
-                "Add server 1 to the ensemble: zkTool.sh member add --server zk4:2181 server.1=zk1:2888:3888:participant",
-                step(0, RemedyAction.ADD_MEMBER).text());
+        assertTrue(plans().get(0).preconditions().stream().noneMatch(need -> need.contains("superuser")));
         assertEquals(
                 "Move the data to data.until-TIME on server 4: zkTool.sh --config \"$(dirname \"$CONFIG\")\" resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
                 step(1, RemedyAction.RESYNC).text());
@@ -328,6 +329,37 @@ class PlannerTest {
         assertPlans("stop 1, resync 1, start 1; keeps 2", keepMember);
         reports.get(1).set("digest", Digest.MISMATCH);
         assertPlans("stop 1, move_data 1, set_lines 1, start 1; keeps 2", keepMember);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, ''", "100000005, 'set_lines 23, '"})
+    void membersThatWithholdTheLinesOfAReconfigurationDoNotStartWithTheOldOnes(String version, String step) {
+        reconfigEnabled = true;
+        withheld = true;
+        Stream.of(1, 2, 3).forEach(id -> waiting(id, CONFLICT_WITHOUT_LEADER)
+                .set("member_ids", "1,2,3,version=" + version)
+                .set("zxid", id == 1 ? 5 : 0));
+        assertPlans("stop 23, move_data 23, " + step + "start 23; keeps 1");
+    }
+
+    @Test
+    void aMemberThatRunsStandaloneIsListedOnce() {
+        serving(1, 10, 1, 2);
+        network.reports.put(
+                "zk3",
+                new MembResponse()
+                        .set("state", "serving")
+                        .set("role", "standalone")
+                        .set("former_id", 3)
+                        .set("fork", Fork.NONE)
+                        .build());
+        reports.stream().map(MembResponse::build).forEach(report -> network.reports.put("zk" + report.id(), report));
+        for (List<String> given : List.of(List.of("zk1"), List.of("zk1", "zk2", "zk3"))) {
+            EnsembleStatus status = network.collect(given);
+            assertEquals(List.of("Server 3 runs standalone, without its server.N entries."), status.problems());
+            assertEquals(0, status.faultTolerance());
+            assertEquals(Remedy.RECONNECT_MEMBER, Planner.plans(status).get(0).remedy());
+        }
     }
 
     @Test
@@ -424,7 +456,7 @@ class PlannerTest {
         absent(MemberState.DOWN, 2, 5);
         assertPlans(
                 "start 25",
-                "stop 1235, open_ports 1235, align_settings 1235, start 1235",
+                "align_settings 1235, stop 1235, start 1235",
                 "keep_stopped 25, stop 13, force_quorum 1, start 1, keep_stopped 3; keeps 1");
     }
 
@@ -554,7 +586,7 @@ class PlannerTest {
 
     @Test
     void anIntactQuorumThatCannotConnectGivesUpNoData() {
-        String reconnect = "stop 123, open_ports 123, align_settings 123, start 123";
+        String reconnect = "align_settings 123, stop 123, start 123";
         Stream.of(1, 2).forEach(id -> waiting(id, CANNOT_JOIN));
         MembResponse third = waiting(3, MISSING_DATA).set("zxid", 0);
         assertPlans(reconnect);
@@ -600,14 +632,14 @@ class PlannerTest {
     void theCauseOfCannotJoinSelectsTheSteps() {
         serving(1, 10, 2, 3);
         MembResponse member = waiting(1, CANNOT_JOIN);
-        String everywhere = "stop 123, open_ports 123, align_settings 123, start 123";
+        String everywhere = "align_settings 123, stop 123, start 123";
         assertEquals(null, cause(1));
         member.set("join_failure", "connection_closed");
         assertEquals("connection_closed", cause(1));
-        assertPlans("open_ports 1, stop 1, align_settings 1, start 1", everywhere);
+        assertPlans("align_settings 1, stop 1, start 1", everywhere);
         member.set("join_failure", "leader_unreachable");
         assertEquals("leader_unreachable", cause(1));
-        assertPlans("open_ports 1", everywhere);
+        assertPlans("wait 1", everywhere);
         member.config("server.2=zk2:2999:3888");
         assertEquals("server_lines_differ", cause(1));
         assertPlans("stop 1, set_lines 1, start 1", everywhere);

@@ -38,7 +38,7 @@ final class Assessment {
     Assessment(@Nullable EnsembleConfig config, List<Observation> all, @Nullable Long self) {
         this.config = config;
         this.self = self;
-        List<Observation> servers = ServerIds.distinct(all, config);
+        List<Observation> servers = ServerIds.distinct(ServerIds.withStandaloneMembers(all), config);
         this.sides = SplitBrain.sides(servers);
         Optional<Observation> witness = leader(servers)
                 .or(() -> servers.stream().filter(Observation::serves).findFirst());
@@ -109,8 +109,9 @@ final class Assessment {
      */
     private Observation inferState(Observation server, MemberStatus witness) {
         Long id = server.id();
-        Boolean connected =
-                (id == null || !server.mayServeOthers()) ? null : witness.peer(id).connected();
+        Boolean connected = (id == null || !server.mayServeOthers())
+                ? null
+                : witness.peer(id).connected();
         if (id == null || connected == null) {
             return server;
         }
@@ -121,7 +122,7 @@ final class Assessment {
         }
         Role role =
                 id.equals(witness.details().leader()) ? Role.LEADER : isVoter(server) ? Role.FOLLOWER : Role.OBSERVER;
-        MemberStatus report = MemberStatus.of(null, role, witness.epoch()).with(Checks.NONE.with(Note.INFERRED));
+        MemberStatus report = MemberStatusCodec.of(null, role, witness.epoch()).with(Checks.NONE.with(Note.INFERRED));
         String detail = "as reported by the leader; " + server.detail();
         return new Observation(id, server.address(), MemberState.SERVING, detail, server.certificateFault(), report);
     }
@@ -173,7 +174,7 @@ final class Assessment {
      */
     private boolean hasQuorumDespiteTimeouts(List<Member> members) {
         if (members.stream()
-                .filter(member -> member.voter() || member.inQuorum())
+                .filter(member -> (member.voter() && member.report().role() != Role.STANDALONE) || member.inQuorum())
                 .anyMatch(member -> member.report().checks().write() == WriteCheck.Result.COMPLETED)) {
             return true;
         }

@@ -63,7 +63,9 @@ final class Findings {
     }
 
     private static String describeLeaderless(MemberStatus report) {
-        String state = "is running but has no leader";
+        String state = report.role() == Role.STANDALONE
+                ? "runs standalone, without its server.N entries"
+                : "is running but has no leader";
         if (report.awaitsRepair()) {
             Long readable = report.data().readableZxid();
             state = (report.data().integrity() == Integrity.DAMAGED ? "has corrupt data" : "has diverged data")

@@ -1,12 +1,8 @@
 package io.zookit.health;
 
 import io.zookit.health.MemberStatus.Checks;
-import io.zookit.health.MemberStatus.Data;
-import io.zookit.health.MemberStatus.Digest;
 import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
-import io.zookit.health.MemberStatus.Service;
-import io.zookit.health.MemberStatus.Software;
 import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +36,7 @@ final class MemberProbe {
         Optional<String> progress =
                 version == null ? srvr.text().lines().skip(1).findFirst() : Optional.empty();
         if (progress.isPresent()) {
-            MemberStatus starting = MemberStatus.of(MemberState.STARTING, null, null);
+            MemberStatus starting = MemberStatusCodec.of(MemberState.STARTING, null, null);
             return Observation.of(server, starting, MemberStatusCodec.printable(progress.get()));
         }
         Optional<MemberStatus> extended = version == null || srvr.isZookit()
@@ -94,40 +90,9 @@ final class MemberProbe {
 
     /** Builds the report from ZooKeeper's own commands, as far as the whitelist allows them. */
     private MemberStatus standard(Endpoint server, SrvrResponse srvr) throws ProbeException {
-        String version = srvr.version();
-        String mode = srvr.mode();
-        boolean serves = mode != null && !mode.equals("read-only");
-        Integer connections = srvr.connections();
-        String conf = serves ? tryCommand(server, "conf") : "";
-        Optional<EnsembleConfig> config = EnsembleConfig.parse(conf);
-        String mismatches = serves
-                ? SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", tryCommand(server, "mntr"))
-                : null;
-        Digest digest = mismatches == null ? null : mismatches.equals("0") ? Digest.OK : Digest.MISMATCH;
-        // The count includes the connection of this query.
-        Long clients = connections == null ? null : Math.max(0, connections - 1L);
-        MemberStatus none = MemberStatus.empty();
-        return new MemberStatus(
-                config.isEmpty() ? null : SrvrResponse.number("serverId=([0-9]{1,18})", conf),
-                serves ? MemberState.SERVING : MemberState.LEADERLESS,
-                Role.of(mode),
-                null,
-                new Software(
-                        version == null ? null : MemberStatusCodec.printable(version),
-                        null,
-                        null,
-                        null,
-                        false,
-                        null,
-                        false,
-                        null),
-                new Service(clients, srvr.logStallMillis(), null, null, null),
-                new Data(srvr.zxid(), null, null, srvr.znodes(), null, null, digest, false, null, null),
-                null,
-                none.conditions(),
-                config,
-                none.details(),
-                Checks.NONE);
+        return srvr.hasLeader()
+                ? MemberStatusCodec.decode(srvr, tryCommand(server, "conf"), tryCommand(server, "mntr"))
+                : MemberStatusCodec.decode(srvr, "", "");
     }
 
     /** Adds the membership and the server id, by a {@link MembershipLookup}, to the report of a serving member that lacks them. */

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum MemberState {
     /** The member has a leader, or is one. */
     SERVING,
-    /** The member responds, but has no leader. It may serve read-only clients. */
+    /** The member responds, but has no leader. It may serve read-only clients, or run standalone. */
     LEADERLESS,
     /** The member is loading its data. */
     STARTING,

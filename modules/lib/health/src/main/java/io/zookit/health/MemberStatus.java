@@ -312,24 +312,6 @@ public record MemberStatus(
                 id, state, role, epoch, software, service, data, waiting, conditions, config, details, results);
     }
 
-    /** Returns a status that has only a state, a role and an epoch. */
-    static MemberStatus of(@Nullable MemberState state, @Nullable Role role, @Nullable Long epoch) {
-        MemberStatus none = empty();
-        return new MemberStatus(
-                null,
-                state,
-                role,
-                epoch,
-                none.software,
-                none.service,
-                none.data,
-                null,
-                none.conditions,
-                none.config,
-                none.details,
-                none.checks);
-    }
-
     public boolean responded() {
         return state != null;
     }

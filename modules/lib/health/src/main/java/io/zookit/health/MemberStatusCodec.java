@@ -63,6 +63,36 @@ final class MemberStatusCodec {
         return in.readStatus();
     }
 
+    /** Returns a status that has only a state, a role and an epoch. */
+    static MemberStatus of(@Nullable MemberState state, @Nullable Role role, @Nullable Long epoch) {
+        MemberStatusCodec in = new MemberStatusCodec();
+        in.put("state", state);
+        in.put("role", role);
+        in.put("epoch", epoch);
+        return in.readStatus();
+    }
+
+    /** Decodes the responses to ZooKeeper's own commands. That of a command that the whitelist lacks yields no values. */
+    static MemberStatus decode(SrvrResponse srvr, String conf, String mntr) {
+        MemberStatusCodec in = new MemberStatusCodec();
+        Integer connections = srvr.connections();
+        String mismatches = SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", mntr);
+        in.put("state", srvr.hasLeader() ? MemberState.SERVING : MemberState.LEADERLESS);
+        in.put("role", srvr.mode());
+        in.put("version", srvr.version());
+        in.put("zxid", srvr.zxid());
+        // The count includes the connection of this query.
+        in.put("clients", connections == null ? null : Math.max(0, connections - 1));
+        in.put("znodes", SrvrResponse.find("Node count: ([0-9]+)", srvr.text()));
+        in.put("log_stall_millis", SrvrResponse.find("Log hangs for: ([0-9]+) ms", srvr.text()));
+        in.put("digest", mismatches == null ? null : mismatches.equals("0") ? Digest.OK : Digest.MISMATCH);
+        EnsembleConfig.parse(conf).ifPresent(config -> {
+            in.put("id", SrvrResponse.find("serverId=([0-9]+)", conf));
+            in.write("config.", config);
+        });
+        return in.readStatus();
+    }
+
     private MemberStatus readStatus() {
         String state = text("state");
         return new MemberStatus(
@@ -196,7 +226,7 @@ final class MemberStatusCodec {
                 .collect(Collectors.joining("\n")));
     }
 
-    /** Reads ids, roles, groups and weights, as in {@code 1,2,3:observer,group.1=1:2,weight.1=0}. */
+    /** Reads a membership without addresses, as in {@code 1,2,3:observer,group.1=1:2,weight.1=0,version=0}. */
     private Optional<EnsembleConfig> readIds(String key) {
         String entries = values.getOrDefault(key, "").replace(',', '\n');
         return EnsembleConfig.parse(MEMBER_ID.matcher(entries).replaceAll("server.$1=0.0.0.0:1:2"));
@@ -354,7 +384,10 @@ final class MemberStatusCodec {
     private void writeIds(String key, EnsembleConfig members) {
         Stream<String> ids =
                 members.servers().values().stream().map(line -> line.id() + (line.voter() ? "" : ":observer"));
-        put(key, Stream.concat(ids, members.groupLines().stream()).collect(Collectors.joining(",")));
+        put(
+                key,
+                Stream.concat(ids, members.groupLines().stream()).collect(Collectors.joining(",")) + ",version="
+                        + Long.toHexString(members.version()));
     }
 
     private void putLine(String prefix, String line) {

@@ -1,6 +1,7 @@
 package io.zookit.health;
 
 import io.zookit.health.MemberStatus.Note;
+import io.zookit.health.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
@@ -38,6 +39,44 @@ final class ServerIds {
             }
         }
         return servers;
+    }
+
+    /**
+     * Returns one observation for each member that runs standalone, in place of the standalone server and the member whose election port is
+     * closed. It is leaderless, because it serves no client of the ensemble.
+     */
+    static List<Observation> withStandaloneMembers(List<Observation> all) {
+        List<Observation> merged = new ArrayList<>(all);
+        for (Observation seen : all) {
+            if (seen.hasRole(Role.STANDALONE) && seen.id() == null) {
+                merged.stream()
+                        .filter(member -> member.id() != null
+                                && (member.hasRole(Role.STANDALONE)
+                                        ? isSameServer(member, seen)
+                                        : member.state() == MemberState.DOWN
+                                                && member.address() == null
+                                                && Objects.equals(
+                                                        member.id(),
+                                                        seen.report().data().formerId())))
+                        .findFirst()
+                        .ifPresent(member -> {
+                            merged.remove(seen);
+                            merged.set(merged.indexOf(member), seen.withId(member.id()));
+                        });
+            }
+        }
+        merged.replaceAll(seen -> seen.hasRole(Role.STANDALONE) && seen.id() != null
+                ? new Observation(
+                        seen.id(), seen.address(), MemberState.LEADERLESS, null, seen.certificateFault(), seen.report())
+                : seen);
+        return merged;
+    }
+
+    private static boolean isSameServer(Observation first, Observation second) {
+        String instance = first.report().software().instance();
+        return Objects.equals(first.address(), second.address())
+                || (instance != null
+                        && instance.equals(second.report().software().instance()));
     }
 
     /** Takes the id from each of the {@link #distinct} servers that is not the member with that id. */

@@ -1,6 +1,5 @@
 package io.zookit.health;
 
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,18 +68,9 @@ public record SrvrResponse(String text) {
         return connections == null ? null : Integer.valueOf(connections);
     }
 
-    @Nullable
-    Long znodes() {
-        return number("Node count: ([0-9]{1,18})", text);
-    }
-
-    long logStallMillis() {
-        return Objects.requireNonNullElse(number("Log hangs for: ([0-9]{1,18}) ms", text), 0L);
-    }
-
-    static @Nullable Long number(String line, String text) {
-        String digits = find(line, text);
-        return digits == null ? null : Long.valueOf(digits);
+    /** Returns whether the server has a leader, is one, or is standalone. */
+    boolean hasLeader() {
+        return mode() != null && !"read-only".equals(mode());
     }
 
     /** Returns the first group of the first line of a four-letter command's response that matches. */

@@ -210,6 +210,7 @@ public final class StatusCollector {
         Map<Endpoint, Observation> byAddress = new HashMap<>();
         all.stream()
                 .filter(seen -> writes != WriteCheck.NONE && seen.serves())
+                .filter(seen -> seen.id() == null || !seen.hasRole(Role.STANDALONE))
                 .forEach(seen -> byAddress.putIfAbsent(Objects.requireNonNull(seen.address()), seen));
         Map<Endpoint, WriteCheck.Result> written = tasks.byInput(
                 List.copyOf(byAddress.keySet()),
@@ -331,7 +332,12 @@ public final class StatusCollector {
             boolean isMember = seen.id() == null
                     ? !seen.hasRole(Role.STANDALONE) && !(isGuess && address.isLoopback())
                     : seen.id() == member.id();
-            return isMember ? seen.withId(member.id()) : checkWithoutAddress(member);
+            Observation found = isMember ? seen.withId(member.id()) : checkWithoutAddress(member);
+            Long formerId = seen.report().data().formerId();
+            boolean runsStandalone = seen.hasRole(Role.STANDALONE)
+                    && found.state() == MemberState.DOWN
+                    && (formerId == null ? !isGuess : formerId == member.id());
+            return runsStandalone ? seen.withId(member.id()) : found;
         } catch (ProbeException failure) {
             Observation failed = Observation.failed(address, failure).withId(member.id());
             if (failure.kind() == ProbeException.Kind.NO_RESPONSE || failure.kind() == ProbeException.Kind.REJECTED) {

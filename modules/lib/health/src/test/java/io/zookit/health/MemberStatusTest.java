@@ -45,8 +45,8 @@ class MemberStatusTest {
             wait_reason=cannot_join
             wait_diagnosis=No quorum
             join_failure=connection_closed
-            member_ids=1,2,3:observer
-            previous_member_ids=1,2,group.1=1:2,weight.1=0,weight.2=1
+            member_ids=1,2,3:observer,version=100000002
+            previous_member_ids=1,2,group.1=1:2,weight.1=0,weight.2=1,version=0
             alarms=disk_low,certificate_problem,plugin_warning,plugin_not_ready,settings_differ,newer
             certificate_problem=true
             peer.1.undersized=true

@@ -16,13 +16,13 @@ class StatusTextTest {
     @Test
     void aPlanHasItsPreconditionsBeforeItsNumberedSteps() {
         List<Plan.Step> steps = List.of(
-                new Plan.Step(RemedyAction.OPEN_PORTS, List.of(3L), List.of(), List.of()),
+                new Plan.Step(RemedyAction.QUERY, List.of(3L), RemedyAction.QUERY.command(), List.of()),
                 new Plan.Step(RemedyAction.WAIT, List.of(2L, 3L), RemedyAction.WAIT.command(), List.of()));
         Plan plan = new Plan(Remedy.FORCE_NEWEST, "First.", List.of("Space."), steps, List.of(1L), List.of("Doubt."));
         assertEquals("""
                 Plan: First.
                   Requires: Space.
-                  1. Open the election and quorum ports to and from server 3.
+                  1. Query server 3 again: zkTool.sh status
                   2. Wait for servers 2 and 3 to serve: until zkServer.sh --config "$(dirname "$CONFIG")" status "$CONFIG"; do sleep 1; done
                   Writes that are not on server 1 are lost. Doubt.
                 """.lines().toList(), StatusText.lines("Plan", plan));
