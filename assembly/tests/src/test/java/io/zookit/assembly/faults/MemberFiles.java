@@ -25,11 +25,11 @@ import java.util.Map;
 
 /** The files of a Zookit member with the storage {@code mapdb} or {@code files}. The lists omit empty files. */
 public record MemberFiles(Path dataDir, String storage) {
-    /** Returns the files of one type, {@code log} or {@code snapshot}. */
+    /** Returns the files of one type, {@code log} or {@code snapshot}, without the placeholder of {@code mapdb}. */
     List<Path> newestFirst(String type) {
         Comparator<Path> byZxid = Comparator.comparingLong(
                 file -> Long.parseLong(file.getFileName().toString().substring(type.length() + 1), 16));
-        return matching(type + "\\.[0-9a-f]+").stream()
+        return matching(type + "\\.(?!0{16})[0-9a-f]+").stream()
                 .sorted(byZxid.reversed())
                 .toList();
     }

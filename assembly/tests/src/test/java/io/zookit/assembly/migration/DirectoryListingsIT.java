@@ -27,7 +27,7 @@ class DirectoryListingsIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"files, version-2, 6", "mapdb, version-2, 8"})
+    @CsvSource({"files, version-2, 5", "mapdb, version-2, 7"})
     void theStartupAndTheToolsListTheFolderOnlyAFewTimes(String storage, String folder, int ofStartup)
             throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
@@ -51,7 +51,7 @@ class DirectoryListingsIT {
         assertListings("the startup", folder, ofStartup);
 
         // Without the lock, a plugin repeats each listing, because a server may be writing.
-        for (Map.Entry<String, Integer> limit : Map.of("verify", 23, "summary", 4, "purge", 8, "check-config", 29)
+        for (Map.Entry<String, Integer> limit : Map.of("verify", 21, "summary", 4, "purge", 8, "check-config", 25)
                 .entrySet()) {
             try (Running tool = traced("zkTool.sh", limit.getKey())) {
                 assertEquals(0, tool.exitCode(), tool::text);

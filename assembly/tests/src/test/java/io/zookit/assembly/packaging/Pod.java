@@ -24,6 +24,7 @@ final class Pod implements AutoCloseable {
     private final int place;
     private final Path directory;
     private final Map<String, Object> container;
+    private Distribution image = Distribution.built();
     private Running running;
 
     Pod(Hosts hosts, int place, Path directory, Map<String, Object> container) {
@@ -31,6 +32,17 @@ final class Pod implements AutoCloseable {
         this.place = place;
         this.directory = directory;
         this.container = container;
+    }
+
+    /** Selects the image for the next commands. */
+    void runs(Distribution other) {
+        image = other;
+    }
+
+    /** Deletes the pod's volumes, like deleting its claims and then the pod. */
+    void deleteVolumes() throws IOException {
+        Distribution.delete(directory.resolve("volume-" + place));
+        Distribution.delete(directory.resolve("tmp-" + place));
     }
 
     /** Writes the configuration files that the chart provides to the container. */
@@ -69,10 +81,7 @@ final class Pod implements AutoCloseable {
         Map<String, String> variables = environment();
         variables.putAll(more);
         List<String> words = new ArrayList<>(command);
-        words.set(
-                0,
-                words.get(0)
-                        .replace("/opt/zookit", Distribution.built().directory().toString()));
+        words.set(0, words.get(0).replace("/opt/zookit", image.directory().toString()));
         return Running.start(directory, variables, hosts.on(place, words));
     }
 
@@ -106,17 +115,22 @@ final class Pod implements AutoCloseable {
 
     /** Runs the command-line client in this pod, and returns its output. */
     String client(String... words) throws Exception {
-        List<String> command = new ArrayList<>(List.of("/opt/zookit/bin/zkCli.sh"));
+        return script("zkCli.sh", Map.of(), words);
+    }
+
+    /** Runs a script of the distribution in this pod, and returns its output. */
+    String script(String name, Map<String, String> variables, String... words) throws Exception {
+        List<String> command = new ArrayList<>(List.of("/opt/zookit/bin/" + name));
         command.addAll(List.of(words));
-        try (Running client = run(command, Map.of())) {
-            assertEquals(0, client.exitCode(), client::text);
-            return client.text();
+        try (Running script = run(command, variables)) {
+            assertEquals(0, script.exitCode(), script::text);
+            return script.text();
         }
     }
 
     /** Pipes a backup into the documented restore command. */
     Running restore(Path backup) throws IOException {
-        Path script = Distribution.built().directory().resolve("image/member.sh");
+        Path script = image.directory().resolve("image/member.sh");
         return run(List.of("sh", "-c", "cat \"$1\" | \"$0\" restore", script.toString(), backup.toString()), Map.of());
     }
 

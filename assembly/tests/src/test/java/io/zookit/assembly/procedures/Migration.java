@@ -76,7 +76,8 @@ final class Migration {
     }
 
     private void moveToOldLayout() throws Exception {
-        inEachVolume("mv version-2 mapdb-1 && rm -f mapdb-1/value.layout");
+        inEachVolume(
+                "mv version-2 mapdb-1 && rm -f mapdb-1/value.layout && find mapdb-1 -name 'snapshot.*' -size 1 -delete");
     }
 
     private String folderOf(Format format) {

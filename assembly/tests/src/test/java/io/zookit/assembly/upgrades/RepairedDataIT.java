@@ -93,7 +93,8 @@ class RepairedDataIT {
         member.startAgain();
         assertEquals(3, member.process().exitCode(), member::text);
         assertEquals(before, Distribution.list(member.data().resolve("version-2")));
-        String step = "cd version-2 && mkdir mapdb-1 && find . -maxdepth 1 -type f -exec mv {} mapdb-1 ';'";
+        String step = "cd version-2 && find . -maxdepth 1 -name snapshot.0000000000000000 -size 1 -delete && "
+                + "mkdir mapdb-1 && find . -maxdepth 1 -type f -exec mv {} mapdb-1 ';'";
         ToolRun.of(member.data(), Map.of(), List.of("sh", "-ec", step)).expect(0);
     }
 

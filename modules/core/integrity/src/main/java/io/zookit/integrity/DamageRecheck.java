@@ -2,6 +2,7 @@ package io.zookit.integrity;
 
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Decides whether the damage that the startup has found is gone, for example after a transient read error. Only one thread at a
@@ -32,16 +33,22 @@ final class DamageRecheck {
      * @param progress runs for each record, and may throw an exception to abort the check
      * @throws CancellationException if {@link #cancel} is called meanwhile
      */
-    boolean isDamageGone(InspectedData data, Runnable progress) {
-        InspectedData.Extent extent = data.readState(() -> {
+    boolean isDamageGone(InspectedData data, IntegrityOptions options, Runnable progress) {
+        Runnable checkpoint = () -> {
             if (cancelled) {
                 throw new CancellationException("the repair has begun");
             }
             progress.run();
-        });
-        readableZxid = OptionalLong.of(extent.zxid());
-        checkFindsDamage |= !extent.isIntact();
-        return checkFindsDamage && extent.isIntact() && extent.zxid() >= requiredZxid;
+        };
+        AtomicLong reached = new AtomicLong();
+        boolean isReadable = data.readable()
+                .map(storage -> new IntegrityCheck(storage, options).state(checkpoint, reached::set))
+                .filter(found -> found.stream().noneMatch(damage -> damage.cost() == Damage.Cost.STATE))
+                .isPresent();
+        boolean isIntact = isReadable && data.lostState().isEmpty();
+        readableZxid = OptionalLong.of(reached.get());
+        checkFindsDamage |= !isIntact;
+        return checkFindsDamage && isIntact && reached.get() >= requiredZxid;
     }
 
     /** Returns how far the last check could read. */

@@ -260,7 +260,7 @@ public final class DataRepair implements AutoCloseable {
         closeFiles();
         files = location.newStorage();
         inspected = new InspectedData(files, options);
-        return current.isDamageGone(inspected, progress);
+        return current.isDamageGone(inspected, options, progress);
     }
 
     /** Returns how far the data of a waiting member can be read, once {@link #recheck} has run. */

@@ -11,7 +11,6 @@ import io.zookit.spi.storage.ValueStore;
 import io.zookit.wire.MemberRecord;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InspectedData implements AutoCloseable {
     private final Storage files;
-    private final IntegrityOptions options;
     private Storage view;
     private final boolean isOpen;
     private @Nullable StorageException openFailure;
@@ -49,7 +47,7 @@ public final class InspectedData implements AutoCloseable {
 
     private InspectedData(Storage files, IntegrityOptions options, Optional<Storage> unlocked) {
         this.files = files;
-        this.options = options;
+
         this.view = files;
         try {
             // The log of a running server grows, so its recorded position is read first.
@@ -93,9 +91,7 @@ public final class InspectedData implements AutoCloseable {
 
     /** Returns whether there is no data, and no sign that there has been any. */
     public boolean isEmpty() {
-        return lostState().isEmpty()
-                && view.log().lastZxid() == 0
-                && view.snapshots().zxids().isEmpty();
+        return lostState().isEmpty() && IntegrityCheck.isEmpty(view);
     }
 
     private ValueStore valueStore() {
@@ -127,7 +123,11 @@ public final class InspectedData implements AutoCloseable {
         return isOpen
                 ? Optional.of(new Parts(view, view.log(), view.snapshots(), intact))
                 : files.archive()
-                        .map(archive -> new Parts(files, new UnopenedLog(archive), archive.snapshots(), intact));
+                        .map(archive -> new Parts(
+                                files,
+                                new UnopenedLog(files.location(), Optional.of(archive)),
+                                archive.snapshots(),
+                                intact));
     }
 
     /** Returns the zxid in the name of the newest snapshot, or 0 if there is none or the names cannot be read. */
@@ -148,24 +148,6 @@ public final class InspectedData implements AutoCloseable {
             }
             return 0;
         }
-    }
-
-    /**
-     * The result of reading the files that a restart needs.
-     *
-     * @param zxid the last transaction before any damage
-     * @param isIntact whether a server could use the data
-     */
-    record Extent(long zxid, boolean isIntact) {}
-
-    /** @param progress runs for each record, and may throw an exception to abort the check */
-    Extent readState(Runnable progress) {
-        AtomicLong reached = new AtomicLong();
-        boolean isReadable = readable()
-                .filter(data -> new IntegrityCheck(data, options)
-                        .state(progress, reached::set).stream().noneMatch(damage -> damage.cost() == Cost.STATE))
-                .isPresent();
-        return new Extent(reached.get(), isReadable && lostState().isEmpty());
     }
 
     /**

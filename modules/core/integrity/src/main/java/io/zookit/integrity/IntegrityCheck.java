@@ -19,26 +19,10 @@ import java.util.function.LongConsumer;
  *
  * <p>A read that the device or the file system fails twice is damage. It can cost more than a wrong checksum, because
  * the rest of that log file is lost with it.
+ *
+ * @param storage an open storage
  */
-public final class IntegrityCheck {
-    private final Storage storage;
-    private final IntegrityOptions options;
-
-    /** @param storage open, except for {@link #open}  */
-    public IntegrityCheck(Storage storage, IntegrityOptions options) {
-        this.storage = storage;
-        this.options = options;
-    }
-
-    /** Opens the storage, and returns the damage that prevents that. */
-    public Optional<Damage> open() {
-        try {
-            storage.open();
-            return Optional.empty();
-        } catch (StorageException failure) {
-            return Optional.of(Damage.of(Cost.STATE, failure));
-        }
-    }
+public record IntegrityCheck(Storage storage, IntegrityOptions options) {
 
     /** Checks the small values, and compares the end of the history with what was durable. Reads no snapshot or log. */
     public List<Damage> values() {
@@ -94,7 +78,13 @@ public final class IntegrityCheck {
                         + " was durable: a log file or snapshot is missing, shortened or outdated"));
     }
 
-    static long lastZxid(Storage storage) {
+    /** Returns whether an open storage has neither a log nor a snapshot. */
+    public static boolean isEmpty(Storage storage) {
+        return storage.log().lastZxid() == 0 && storage.snapshots().zxids().isEmpty();
+    }
+
+    /** Returns the newest zxid in the log and in the names of the snapshots, or 0. */
+    public static long lastZxid(Storage storage) {
         List<Long> snapshots = storage.snapshots().zxids();
         return Math.max(storage.log().lastZxid(), snapshots.isEmpty() ? 0 : snapshots.get(0));
     }

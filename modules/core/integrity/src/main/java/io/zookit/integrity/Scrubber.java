@@ -165,10 +165,12 @@ public final class Scrubber {
                 ? repair.log().baseZxid()
                 : storage.log().lastZxid();
         try (Storage view = storage.readOnlyView().orElse(null)) {
+            if (view != null) {
+                view.open();
+            }
             IntegrityCheck check = new IntegrityCheck(view == null ? storage : view, repair.options());
-            Optional<Damage> openFailure = view == null ? Optional.empty() : check.open();
-            return openFailure.or(() -> check.endsBefore(durableZxid)).or(() -> check.state(progress).stream()
-                    .findFirst());
+            return check.endsBefore(durableZxid)
+                    .or(() -> check.state(progress).stream().findFirst());
         } catch (StorageException unreadable) {
             // A restart would fail too, for example because a file's permissions have changed.
             return Optional.of(new Damage(Damage.Cost.STATE, String.valueOf(unreadable.getMessage())));

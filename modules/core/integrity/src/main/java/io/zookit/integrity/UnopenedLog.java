@@ -4,15 +4,22 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the log of a storage that cannot be opened, file by file, up to the first damage. Its range of zxids is unknown. */
-record UnopenedLog(StorageArchive archive) implements TransactionLog {
+/**
+ * The log of a storage that cannot be opened. It is read file by file, up to the first damage. Its range of zxids is unknown.
+ *
+ * @param archive absent if the log must appear empty
+ */
+record UnopenedLog(String location, Optional<StorageArchive> archive) implements TransactionLog {
 
     @Override
     public long firstZxid() {
@@ -26,7 +33,7 @@ record UnopenedLog(StorageArchive archive) implements TransactionLog {
 
     @Override
     public LogReader read(long afterZxid) {
-        return new Records(archive, afterZxid);
+        return new Records(afterZxid);
     }
 
     @Override
@@ -35,9 +42,7 @@ record UnopenedLog(StorageArchive archive) implements TransactionLog {
     }
 
     @Override
-    public void sync() {
-        throw readOnly();
-    }
+    public void sync() {}
 
     @Override
     public void truncateAfter(long zxid) {
@@ -45,29 +50,25 @@ record UnopenedLog(StorageArchive archive) implements TransactionLog {
     }
 
     @Override
-    public void roll() {
-        throw readOnly();
-    }
+    public void roll() {}
 
     @Override
-    public void purgeBefore(long zxid) {
-        throw readOnly();
+    public void purgeBefore(long zxid) {}
+
+    StorageException readOnly() {
+        return new StorageException(
+                "the data in " + location + " is corrupt and has not been moved to data.until-TIME yet", null);
     }
 
-    private static IllegalStateException readOnly() {
-        return new IllegalStateException("an archive is read-only");
-    }
-
-    private static final class Records implements LogReader {
-        private final StorageArchive archive;
+    private final class Records implements LogReader {
         private final Deque<StorageArchive.Segment> segments = new ArrayDeque<>();
         private StorageArchive.@Nullable SegmentReader reader;
         private long zxid;
 
-        Records(StorageArchive archive, long afterZxid) {
-            this.archive = archive;
+        Records(long afterZxid) {
             this.zxid = afterZxid;
-            for (StorageArchive.Segment segment : archive.segments()) {
+            for (StorageArchive.Segment segment :
+                    archive.map(StorageArchive::segments).orElse(List.of())) {
                 if (segment.firstZxid() - 1 <= afterZxid) {
                     segments.clear();
                 }
@@ -91,7 +92,7 @@ record UnopenedLog(StorageArchive archive) implements TransactionLog {
         }
 
         private void open(StorageArchive.Segment segment) {
-            reader = archive.read(segment).orElse(null);
+            reader = archive.flatMap(files -> files.read(segment)).orElse(null);
             if (reader == null || reader.previousZxid() > zxid) {
                 throw new CorruptStorageException("the transactions after " + Zxid.text(zxid) + " are missing");
             }

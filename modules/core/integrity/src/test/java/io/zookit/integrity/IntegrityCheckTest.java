@@ -81,7 +81,7 @@ class IntegrityCheckTest {
         for (String part : List.of("open", "record 1", StoredValue.COMMITTED.key())) {
             storage.failures.put(part, new StorageException("wrong key", null));
         }
-        assertThrowsExactly(StorageException.class, member::open);
+        assertThrowsExactly(StorageException.class, () -> new InspectedData(storage, member.options()));
         assertThrowsExactly(StorageException.class, member::values);
         assertThrowsExactly(StorageException.class, () -> member.state(() -> {}));
     }

@@ -7,6 +7,7 @@ import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.Plugins;
+import io.zookit.kernel.Surroundings;
 import io.zookit.server.data.DataDirectory;
 import io.zookit.server.data.DirectoryState;
 import io.zookit.server.data.DirectoryStorageLocation;
@@ -24,7 +25,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,12 +41,14 @@ record LockedData(DataDirectory directory, DirectoryStorageLocation location, Da
         DirectoryStorageLocation location = new DirectoryStorageLocation(
                 directory,
                 server.surroundings().clock(),
-                () -> toInspect(server, options, plugins.newStorage(config, server.surroundings())));
+                () -> toInspect(
+                        directory, server.surroundings(), options, plugins.newStorage(config, server.surroundings())));
         // If there is a lock file, another Zookit server is reported as such first.
         if (Files.notExists(config.dataDir().resolve(StoredData.APACHE_FOLDER).resolve("lock"))) {
             requireNoZooKeeper(server);
         }
-        DataRepair repair = new DataRepair(toInspect(server, options, plugins.storage()), location, options);
+        DataRepair repair = new DataRepair(
+                toInspect(directory, server.surroundings(), options, plugins.storage()), location, options);
         running.push(repair::close);
         repair.open();
         // A tool may have held the lock until now.
@@ -78,21 +80,19 @@ record LockedData(DataDirectory directory, DirectoryStorageLocation location, Da
     /**
      * Returns the storage for an inspection. Opening a wrapper would truncate a damaged last write, so such files are inspected without the wrappers.
      */
-    private static Storage toInspect(ValidatedServer server, IntegrityOptions options, Storage configured) {
-        Config config = server.config();
-        if (BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).isEmpty()
-                || !List.of(DirectoryState.LIVE, DirectoryState.LOG_LOST)
-                        .contains(new DataDirectory(config, server.plugins().loaded()).state())) {
+    private static Storage toInspect(
+            DataDirectory directory, Surroundings surroundings, IntegrityOptions options, Storage configured) {
+        if (BasicKey.PLUGIN_STORAGE_WRAPPERS.text(directory.config()).isEmpty()
+                || !List.of(DirectoryState.LIVE, DirectoryState.LOG_LOST).contains(directory.state())) {
             return GuardedStorage.of(configured);
         }
-        Supplier<Storage> unwrapped = () -> Plugins.loadStorage(
-                StorageSelection.withoutWrappers(config), server.plugins().loaded(), server.surroundings());
-        try (Storage files = unwrapped.get();
+        DataDirectory unwrapped = directory.withoutWrappers();
+        try (Storage files = unwrapped.load(surroundings);
                 InspectedData data = new InspectedData(files, options)) {
             boolean truncates =
                     data.storage().filter(view -> !view.repairs().isEmpty()).isPresent();
             if (data.isView() && truncates && !data.lostState().isEmpty()) {
-                return GuardedStorage.of(new InspectionOnly(unwrapped.get()));
+                return GuardedStorage.of(new InspectionOnly(unwrapped.load(surroundings)));
             }
         } catch (StorageException failure) {
             LOG.debug(

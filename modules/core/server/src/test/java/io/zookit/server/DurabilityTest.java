@@ -195,7 +195,7 @@ class DurabilityTest {
     }
 
     private void writeUntilASnapshot(String name) throws IOException {
-        int snapshots = Files.exists(directory.resolve("version-2")) ? (int) countFiles("snapshot\\.") : 0;
+        int snapshots = Files.exists(directory.resolve("version-2")) ? (int) countFiles("snapshot\\.(?!0{16})") : 0;
         try (TestServer server = start("snapCount", "100");
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 400; i++) {
@@ -271,7 +271,7 @@ class DurabilityTest {
     /** Snapshots are written in the background, so this pings until they exist. */
     private void awaitSnapshots(RawClient client, int count) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (countFiles("snapshot\\.") < count) {
+        while (countFiles("snapshot\\.(?!0{16})") < count) {
             assertTrue(System.nanoTime() < deadline, "a snapshot was written");
             client.call(OpCode.PING, writer -> {});
         }

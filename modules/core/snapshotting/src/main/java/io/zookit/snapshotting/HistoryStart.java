@@ -9,6 +9,7 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -67,39 +68,30 @@ final class HistoryStart {
             long firstLive = storage.log().firstZxid();
             boolean usesLog =
                     firstLive != 0 && firstLive <= zxid && logFiles.size() - logFiles.indexOf(zxid) > ARCHIVE_FILES_MAX;
-            cachedMillis = usesLog
-                    ? timeInLog(zxid)
-                    : storage.archive()
-                            .map(archive -> timeOfFirstRecord(archive, zxid))
-                            .orElse(UNKNOWN);
+            cachedMillis = readFirstTime(zxid, usesLog);
             cachedZxid = zxid;
         }
         return cachedMillis;
     }
 
-    private static long timeOfFirstRecord(StorageArchive archive, long zxid) {
-        try (StorageArchive.SegmentReader reader = archive.segments().stream()
-                .filter(file -> file.firstZxid() >= zxid)
-                .findFirst()
-                .flatMap(archive::read)
-                .orElse(null)) {
-            return reader != null && reader.next() ? timeOf(reader) : UNKNOWN;
+    private long readFirstTime(long zxid, boolean usesLog) {
+        try (LogReader reader =
+                usesLog ? storage.log().read(zxid - 1) : openInArchive(zxid).orElse(null)) {
+            return reader != null && reader.next()
+                    ? TxnCodec.read(JuteReader.skippingData(reader.record()))
+                            .header()
+                            .timeMillis()
+                    : UNKNOWN;
         } catch (StorageException unreadable) {
             // The history begins later. Queries and zkTool.sh verify report the reason, and purging must continue.
             return UNKNOWN;
         }
     }
 
-    private long timeInLog(long zxid) {
-        try (LogReader reader = storage.log().read(zxid - 1)) {
-            return reader.next() ? timeOf(reader) : UNKNOWN;
-        } catch (StorageException unreadable) {
-            // As for the archive, other readers report the reason.
-            return UNKNOWN;
-        }
-    }
-
-    private static long timeOf(LogReader reader) {
-        return TxnCodec.read(JuteReader.skippingData(reader.record())).header().timeMillis();
+    private Optional<StorageArchive.SegmentReader> openInArchive(long zxid) {
+        return storage.archive().flatMap(archive -> archive.segments().stream()
+                .filter(file -> file.firstZxid() >= zxid)
+                .findFirst()
+                .flatMap(archive::read));
     }
 }

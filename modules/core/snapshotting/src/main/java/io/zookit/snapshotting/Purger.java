@@ -77,7 +77,7 @@ public final class Purger {
         this.policy = policy;
         this.clock = clock;
         this.metrics = metrics;
-        this.verifier = new SnapshotVerifier(storage, this::isSuspended);
+        this.verifier = new SnapshotVerifier(storage, () -> suspended);
         this.historyStart = new HistoryStart(storage);
     }
 
@@ -327,10 +327,6 @@ public final class Purger {
                 ? storage.log().unbrokenFrom()
                 : 0;
         return new PurgePlan(files, verifier.corrupt(), unbrokenFrom, policy, volumes, clock.wallMillis());
-    }
-
-    private boolean isSuspended() {
-        return suspended;
     }
 
     /** Aborts a purge in progress, waits for its end, and prevents purges until {@link #resume} is called. */

@@ -40,7 +40,7 @@ public final class Recovery<S extends RecoveredSessions> {
     private final RecoveryProgress progress;
     private final ThreadFactory threads;
     private final Function<DataTree, S> newSessions;
-    private final RecoveryListener listener;
+    private RecoveryListener listener = new LoggingListener();
 
     private DigestComparison digests = new DigestComparison(true);
 
@@ -62,25 +62,17 @@ public final class Recovery<S extends RecoveredSessions> {
             RecoveryProgress progress,
             ThreadFactory threads,
             Function<DataTree, S> newSessions) {
-        this(storage, treeOptions, clock, progress, threads, newSessions, new LoggingListener());
-    }
-
-    /** Prepares a recovery that reports its findings to a listener instead of the log. */
-    public Recovery(
-            Storage storage,
-            TreeOptions treeOptions,
-            ServerClock clock,
-            RecoveryProgress progress,
-            ThreadFactory threads,
-            Function<DataTree, S> newSessions,
-            RecoveryListener listener) {
-        this.listener = listener;
         this.storage = storage;
         this.treeOptions = treeOptions;
         this.clock = clock;
         this.progress = progress;
         this.threads = threads;
         this.newSessions = newSessions;
+    }
+
+    /** Reports the findings to a listener instead of the log. */
+    public void reportTo(RecoveryListener other) {
+        listener = other;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.zookit.snapshotting;
 
+import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.SnapshotDigestCheck;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
@@ -46,9 +47,7 @@ public final class SnapshotPreloader {
 
     /** See {@link io.zookit.spi.consensus.EnsembleReplica#preload}. */
     public Optional<SnapshotWriter> begin(long zxid) {
-        boolean isEmpty =
-                storage.log().lastZxid() == 0 && storage.snapshots().zxids().isEmpty();
-        return isEmpty ? Optional.of(new Writer(zxid)) : Optional.empty();
+        return IntegrityCheck.isEmpty(storage) ? Optional.of(new Writer(zxid)) : Optional.empty();
     }
 
     /** Returns the completed load, if there is one, and forgets it. */

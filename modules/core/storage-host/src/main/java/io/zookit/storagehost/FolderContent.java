@@ -67,16 +67,17 @@ public record FolderContent(
 
     /**
      * Returns whether a job has compressed an older snapshot of {@code mapdb}, which then has a name of ZooKeeper's format. Without a newer
-     * snapshot, it may be the only copy of the data, and must not be ignored.
+     * snapshot, it may be the only copy of the data, and must not be ignored. The placeholder at zxid 0 has no data.
      */
     private static boolean isArchivedSnapshot(String name, List<String> names) {
         int length = "snapshot.".length() + MapdbLayout.ZXID_DIGITS;
         return name.startsWith("snapshot.0")
                 && name.lastIndexOf('.') == length
-                && names.stream()
-                        .anyMatch(other -> other.length() == length
-                                && other.startsWith("snapshot.0")
-                                && other.compareTo(name) > 0);
+                && (StoredData.zxidOf(name) == 0
+                        || names.stream()
+                                .anyMatch(other -> other.length() == length
+                                        && other.startsWith("snapshot.0")
+                                        && other.compareTo(name) > 0));
     }
 
     /** Lists the folders of the standard storages in a data directory, and those named {@code ID-VERSION} with data of certain plugins. */

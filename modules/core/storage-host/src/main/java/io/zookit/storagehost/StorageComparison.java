@@ -24,24 +24,13 @@ import org.slf4j.LoggerFactory;
  * <p>The candidates are the storages that have files in those directories, and the recorded owner of the directories, whose files may be elsewhere.
  * Each is opened and compared by its {@link StoredExtent}. If that fails, the owner is always reported, and any other candidate is compared by the
  * zxids in its file names. The result means nothing for unrelated histories; see {@link StorageOwnership#exclusiveOwner}.
+ *
+ * @param config the server's configuration
+ * @param loader creates the unopened storage that a configuration selects
+ * @param isPlugin whether an id is that of a plugin, whose directory may be older than the record of the owner
  */
-public final class StorageComparison {
+public record StorageComparison(Config config, Function<Config, Storage> loader, Predicate<String> isPlugin) {
     private static final Logger LOG = LoggerFactory.getLogger(StorageComparison.class);
-
-    private final Config config;
-    private final Function<Config, Storage> loader;
-    private final Predicate<String> isPlugin;
-
-    /**
-     * @param config the server's configuration
-     * @param loader creates the unopened storage that a configuration selects
-     * @param isPlugin whether an id is that of a plugin, whose directory may be older than the record of the owner
-     */
-    public StorageComparison(Config config, Function<Config, Storage> loader, Predicate<String> isPlugin) {
-        this.isPlugin = isPlugin;
-        this.config = config;
-        this.loader = loader;
-    }
 
     /**
      * Returns the recorded owner of the directories, unless it is the selected storage or a standard one. Without an ownership file, uses the mark that

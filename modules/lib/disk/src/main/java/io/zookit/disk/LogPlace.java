@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogPlace {
     /** The name of the marker file, which is the same as the {@code zoo.cfg} key. */
-    static final String NAME = "dataLogDir";
+    public static final String NAME = "dataLogDir";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogPlace.class);
 

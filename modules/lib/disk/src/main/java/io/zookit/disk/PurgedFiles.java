@@ -50,12 +50,15 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      */
     public static boolean wasPurged(DiskCalls disk, List<Path> log, Path missing) {
         int index = log.indexOf(missing);
-        Path directory = missing.resolveSibling("");
+        Set<String> names = new HashSet<>(names(disk, missing.resolveSibling("")));
+        return index < log.size() - 1
+                && log.subList(0, index).stream()
+                        .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
+    }
+
+    static List<String> names(DiskCalls disk, Path directory) {
         try {
-            Set<String> names = new HashSet<>(disk.list(directory));
-            return index < log.size() - 1
-                    && log.subList(0, index).stream()
-                            .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
+            return disk.list(directory);
         } catch (IOException e) {
             throw DiskFailure.ofRead("list", directory, e);
         }

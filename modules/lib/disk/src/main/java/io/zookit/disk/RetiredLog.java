@@ -134,7 +134,7 @@ public final class RetiredLog {
      */
     public synchronized void purgeBefore(long zxid) {
         if (purgesUntilListing-- <= 0) {
-            List<String> names = names();
+            List<String> names = PurgedFiles.names(disk, directory);
             List<Retired> all = parse(names);
             Set<Long> existing = existingSnapshots(all);
             unpurged.clear();
@@ -200,15 +200,7 @@ public final class RetiredLog {
     }
 
     private List<Retired> list() {
-        return parse(names());
-    }
-
-    private List<String> names() {
-        try {
-            return disk.list(directory);
-        } catch (IOException e) {
-            throw DiskFailure.ofRead("list", directory, e);
-        }
+        return parse(PurgedFiles.names(disk, directory));
     }
 
     private List<Retired> parse(List<String> names) {

@@ -7,7 +7,6 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,18 +77,10 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     public final long retain(int count) {
         Check.state(count >= 1, "at least one snapshot must be retained");
         List<Long> all = zxids();
-        List<Long> kept = new ArrayList<>();
-        int next = 0;
-        while (next < all.size() && kept.size() < count) {
-            long zxid = all.get(next);
-            if (isValid(zxid)) {
-                kept.add(zxid);
-            }
-            next++;
-        }
+        List<Long> kept = all.stream().filter(this::isValid).limit(count).toList();
         if (kept.size() == count) {
             // Delete oldest first, so that an interruption leaves the newest snapshots.
-            for (int i = all.size() - 1; i >= next; i--) {
+            for (int i = all.size() - 1; all.get(i) < kept.get(count - 1); i--) {
                 deleteFiles(all.get(i));
                 verified.remove(all.get(i));
             }

@@ -1,5 +1,6 @@
 package io.zookit.damage;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +10,7 @@ import io.zookit.cli.ToolRun;
 import io.zookit.model.Zxid;
 import io.zookit.server.DataDirectoryException;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.MapdbLayout;
 import io.zookit.storagehost.RollbackMarker;
 import io.zookit.storagehost.StoredData;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +100,51 @@ class FlatLayoutTest {
         server.tool("verify").expect(0, "state: valid");
         assertServesEverything(server);
         assertTrue(Files.exists(server.dataDir.resolve("version-2/value.layout")));
+    }
+
+    @Test
+    void aPlaceholderPrecedesTheFirstSnapshotButHoldsNoState() throws IOException {
+        Server server = server("server", Layout.MAPDB_SPLIT).set("plugin.storage", null);
+        try (server) {
+            znodes.write(server.start(), 3);
+        }
+        DirectoryImage snapshots = filesOf(server, "version-2/snapshot\\..*");
+        DirectoryImage backup = filesOf(server, DATA_NAME);
+        assertEquals(
+                Set.of("version-2/snapshot.0000000000000000"), snapshots.files().keySet());
+        server.tool("summary").expect(0, "snapshots: 0");
+
+        delete(server, "txn/.*");
+        assertThrows(StorageException.class, server::start);
+
+        snapshots.restore(server.dataDir);
+        server.tool("check-config").expect(2, "Restore the files log.* too");
+        assertThrows(DataDirectoryException.class, server::start);
+
+        backup.restore(server.dataDir);
+        compress(server.dataDir.resolve("version-2/snapshot.0000000000000000"));
+        assertServesEverything(server);
+
+        backup.restore(server.dataDir);
+        assertServesEverything(server);
+        filled(server, znodes);
+        assertFalse(Files.exists(server.dataDir.resolve("version-2/snapshot.0000000000000000")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INNER", "BESIDE"})
+    void aDirectoryWithoutWritesMovesWithItsValues(MapdbLayout layout) throws IOException {
+        Server server = server("server", Layout.MAPDB_SPLIT).set("plugin.storage", null);
+        Files.createDirectories(layout.folder(server.dataDir));
+        server.start().stop();
+        byte[] secret = Files.readAllBytes(layout.folder(server.dataDir).resolve("value.sessionSecret"));
+
+        server.tool("convert", "--flatten").expect(0, "compared");
+
+        assertFalse(Files.exists(layout.folder(server.dataDir)));
+        assertEquals(Optional.empty(), RollbackMarker.find(server.dataDir.resolve("version-2")));
+        assertArrayEquals(secret, Files.readAllBytes(server.dataDir.resolve("version-2/value.sessionSecret")));
+        assertServesEverything(filled(server, znodes));
     }
 
     @Test

@@ -76,6 +76,11 @@ class ReclaimTest {
         }
     }
 
+    /** Excludes the placeholder at zxid 0. */
+    private static boolean isSnapshot(String name) {
+        return name.matches("snapshot\\.0*[1-9a-f].*");
+    }
+
     @Test
     void aBusyServerNeedsSpaceForOnlyOneMoreSnapshot() throws IOException {
         try (Server server = new Server(directory, Layout.MAPDB_SPLIT)) {
@@ -83,9 +88,9 @@ class ReclaimTest {
             server.on(new FailingDisk() {
                 @Override
                 public void rename(Path from, Path to) throws IOException {
-                    if (to.getFileName().toString().startsWith("snapshot.")) {
+                    if (isSnapshot(to.getFileName().toString())) {
                         olderSnapshots.add(list(to.getParent()).stream()
-                                .filter(name -> name.startsWith("snapshot."))
+                                .filter(ReclaimTest::isSnapshot)
                                 .count());
                         znodes.write(server, 1);
                     }
@@ -280,7 +285,7 @@ class ReclaimTest {
 
         @Override
         public void rename(Path from, Path to) throws IOException {
-            if (failsSnapshots && to.getFileName().toString().startsWith("snapshot.")) {
+            if (failsSnapshots && isSnapshot(to.getFileName().toString())) {
                 failedSnapshots.incrementAndGet();
                 throw new IOException("Input/output error");
             }

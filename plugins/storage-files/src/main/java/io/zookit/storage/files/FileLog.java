@@ -3,22 +3,19 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
-import io.zookit.disk.LogPlace;
-import io.zookit.disk.PurgedFiles;
-import io.zookit.disk.RetiredLog;
 import io.zookit.disk.SnapshotsOnDisk;
-import io.zookit.disk.internal.LogFailure;
-import io.zookit.disk.internal.LogFiles;
+import io.zookit.disk.StorageDirectories;
+import io.zookit.disk.internal.LogOnDisk;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.disk.internal.OldFiles;
 import io.zookit.disk.internal.UnsyncedTail;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,26 +40,17 @@ import org.jspecify.annotations.Nullable;
  *   <li>After a crash, the first sync writes the {@linkplain UnsyncedTail last entries} again, before any file follows them.
  * </ul>
  */
-final class FileLog implements TransactionLog, AutoCloseable {
+final class FileLog extends LogOnDisk<LogFile> {
 
     private static final long UNKNOWN = -1;
     private static final long NEW_FILE_BYTES = 64 * 1024;
-    private static final String TRUNCATE = "truncate the log in";
 
-    private final DiskCalls disk;
-    private final Path directory;
     private final LogOptions options;
     private final ServerClock clock;
     private final Runnable beforeFirstEntry;
     private final LogLinks links;
-    private final SnapshotStore snapshots;
-    private final LogPlace place;
     private final MissingRecords missing;
-    private final LogFiles<LogFile> files;
-    private final RetiredLog retired;
-    private final LogFailure failure;
 
-    private volatile long lastZxid;
     /** The cached zxid from which the log has no gap, or {@link #UNKNOWN}. */
     private volatile long unbrokenFrom = UNKNOWN;
 
@@ -83,51 +71,25 @@ final class FileLog implements TransactionLog, AutoCloseable {
     /**
      * Creates the log from the result of recovery.
      *
-     * @param beforeFirstEntry runs before the first log file is created
      * @param snapshots used to detect a gap: if the log ends before the newest snapshot, the next transaction does not
      *     follow the last logged one
-     * @param place the log directory marker, updated when the log becomes non-empty or empty
      */
     FileLog(
             DiskCalls disk,
-            Path directory,
+            StorageDirectories directories,
             LogOptions options,
             ServerClock clock,
             LogRecovery.Found found,
-            Runnable beforeFirstEntry,
             LogLinks links,
-            SnapshotStore snapshots,
-            LogPlace place) {
-        this.disk = disk;
-        this.directory = directory;
+            SnapshotFiles snapshots) {
+        super(disk, directories, snapshots, found.files(), found.lastZxid());
         this.options = options;
         this.clock = clock;
-        this.beforeFirstEntry = beforeFirstEntry;
-        this.lastZxid = found.lastZxid();
-        this.lastAppendedZxid = lastZxid;
+        this.beforeFirstEntry = () -> InitialState.writeInto(snapshots);
+        this.lastAppendedZxid = found.lastZxid();
         this.unsynced = found.unsynced();
         this.links = links;
-        this.snapshots = snapshots;
-        this.place = place;
-        this.retired = new RetiredLog(disk, directory, snapshots);
-        this.files = new LogFiles<>(disk, retired, found.files());
-        this.failure = new LogFailure(directory);
         this.missing = new MissingRecords(links, snapshots);
-        if (found.files().isEmpty()) {
-            place.ends();
-        } else {
-            place.begins();
-        }
-    }
-
-    @Override
-    public long firstZxid() {
-        return files.firstZxid();
-    }
-
-    @Override
-    public long lastZxid() {
-        return lastZxid;
     }
 
     @Override
@@ -138,7 +100,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         }
         long from = unbrokenFrom;
         if (from == UNKNOWN) {
-            from = new LogGaps(disk, links).unbrokenFrom(files.all(), OldFiles.purgeableZxid(snapshots));
+            from = new LogGaps(disk, links).unbrokenFrom(files(), OldFiles.purgeableZxid(snapshots));
             from = from == 0 ? lastZxid : from;
             unbrokenFrom = from;
         }
@@ -150,17 +112,12 @@ final class FileLog implements TransactionLog, AutoCloseable {
      * follows.
      */
     private long firstZxidAfterCorruption() {
-        List<LogFile> all = files.all();
+        List<LogFile> all = files();
         long from = lastZxid;
         for (int i = all.size() - 1; i >= 0 && !all.get(i).isDamaged(); i--) {
             from = all.get(i).firstZxid();
         }
         return from;
-    }
-
-    @Override
-    public int filesNeededAfter(long snapshotZxid) {
-        return files.countNeededAfter(snapshotZxid);
     }
 
     @Override
@@ -183,7 +140,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     private void add(long zxid, byte[] bytes, int offset, int length) {
-        failure.requireNone();
+        requireNoFailure();
         // Check.state would build each message for every record.
         if (zxid <= lastAppendedZxid) {
             throw new IllegalStateException(
@@ -210,35 +167,16 @@ final class FileLog implements TransactionLog, AutoCloseable {
      * later epoch. The log then has a gap that the zxids alone do not reveal.
      */
     private boolean isAfterSnapshot(long zxid) {
-        if (Zxid.epoch(zxid) == Zxid.epoch(lastAppendedZxid)) {
-            return false;
-        }
-        List<Long> zxids = snapshots.zxids();
-        return !zxids.isEmpty() && zxids.get(0) > lastAppendedZxid;
-    }
-
-    /** An operation that changes the files. */
-    private interface Modification {
-        void run() throws IOException;
-    }
-
-    /** Runs a modification. If it fails in any way, the log rejects all further writes. */
-    private void modify(String operation, Modification modification) {
-        try {
-            modification.run();
-        } catch (IOException e) {
-            throw failure.record(DiskFailure.of(operation, directory, e));
-        } catch (RuntimeException e) {
-            throw failure.record(e);
-        }
+        return Zxid.epoch(zxid) != Zxid.epoch(lastAppendedZxid)
+                && SnapshotsOnDisk.newestZxid(snapshots) > lastAppendedZxid;
     }
 
     @Override
     public void sync() {
-        failure.requireNone();
+        requireNoFailure();
         UnsyncedTail found = unsynced;
         if (found != null) {
-            List<LogFile> all = files.all();
+            List<LogFile> all = files();
             modify("write the log in", () -> LogRecovery.rewrite(disk, all.get(all.size() - 1), found));
             unsynced = null;
         }
@@ -259,7 +197,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
             finishFile();
         }
         if (mayResume && !rolls && filesNeededAfter(SnapshotsOnDisk.newestZxid(snapshots)) >= RESTART_FILES_MAX) {
-            List<LogFile> all = files.all();
+            List<LogFile> all = files();
             writer = LogFileWriter.resume(disk, all.get(all.size() - 1), options, clock);
         }
         mayResume = false;
@@ -268,12 +206,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
             current.add(entries, lastAppendedZxid);
             return;
         }
-        files.releaseSpace();
+        releaseSpace();
         if (links.previousOf(firstPendingZxid) != 0) {
             links.dropStale(firstPendingZxid, lastZxid, Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots)));
         }
-        boolean isFirst = files.isEmpty();
-        if (isFirst) {
+        if (files().isEmpty()) {
             beforeFirstEntry.run();
         } else if (gapPossible || !Zxid.follows(firstPendingZxid, lastZxid)) {
             unbrokenFrom = firstPendingZxid;
@@ -281,16 +218,14 @@ final class FileLog implements TransactionLog, AutoCloseable {
             links.add(firstPendingZxid, lastZxid);
         }
         gapPossible = false;
-        Path path = directory.resolve(FileNames.of(FileNames.LOG, firstPendingZxid));
+        Path path = directory.resolve(FileNames.of(ZxidFiles.LOG, firstPendingZxid));
         LogFileWriter created = LogFileWriter.create(disk, path, firstPendingZxid, entries, options, clock);
         writer = created;
-        files.add(created.entry());
-        if (isFirst) {
-            place.begins();
-        }
+        addFile(created.entry());
     }
 
-    private void finishFile() throws IOException {
+    @Override
+    protected void finishFile() throws IOException {
         LogFileWriter current = writer;
         writer = null;
         if (current != null) {
@@ -302,41 +237,27 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public LogReader read(long afterZxid) {
-        return new FileLogReader(disk, files::all, files::forget, missing, afterZxid);
+        return new FileLogReader(disk, this::files, this::forget, missing, afterZxid);
     }
 
     @Override
     public void truncateAfter(long zxid) {
-        failure.requireNone();
+        requireNoFailure();
         Check.state(pending.isEmpty(), "the log must be synced before truncation");
         if (zxid != lastZxid) {
             sync();
             modify(TRUNCATE, this::finishFile);
-            files.withoutPurge(() -> truncate(zxid));
+            withoutPurge(() -> truncate(zxid));
         }
     }
 
     @Override
-    public void retire(long committedZxid, long snapshotZxid) {
-        failure.requireNone();
-        Check.state(pending.isEmpty(), "the log must be synced before it is retired");
-        if (lastZxid != 0) {
-            modify(TRUNCATE, () -> {
-                finishFile();
-                place.ends();
-                files.retire(committedZxid, snapshotZxid);
-            });
-            endAt(0);
-        }
+    protected boolean hasPending() {
+        return !pending.isEmpty();
     }
 
     @Override
-    public void leaveFile(long snapshotZxid) {
-        retire(snapshotZxid, snapshotZxid);
-        files.reserveSpace(directory);
-    }
-
-    private void endAt(long zxid) {
+    protected void endAt(long zxid) {
         lastZxid = zxid;
         lastAppendedZxid = zxid;
         unsynced = null;
@@ -346,12 +267,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     private void truncate(long zxid) {
-        List<LogFile> all = files.all();
+        List<LogFile> all = files();
         if (zxid == 0) {
-            modify(TRUNCATE, () -> {
-                place.ends();
-                deleteFrom(all, 0);
-            });
+            modify(TRUNCATE, () -> keepOldest(0));
             endAt(0);
             return;
         }
@@ -367,7 +285,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
             retire(zxid, zxid);
             return;
         } catch (IOException e) {
-            throw failure.record(DiskFailure.of(TRUNCATE, directory, e));
+            throw fail(DiskFailure.of(TRUNCATE, directory, e));
         }
         if (end < 0) {
             throw new StorageException(
@@ -377,7 +295,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
                     null);
         }
         modify(TRUNCATE, () -> {
-            deleteFrom(all, keptCount);
+            keepOldest(keptCount);
             truncateFile(all.get(keptCount - 1), zxid, end);
         });
         endAt(zxid);
@@ -430,14 +348,6 @@ final class FileLog implements TransactionLog, AutoCloseable {
         return end;
     }
 
-    /** Deletes the newest file first, so that a crash in between leaves no gap in the log. */
-    private void deleteFrom(List<LogFile> all, int first) {
-        for (int i = all.size() - 1; i >= first; i--) {
-            PurgedFiles.delete(disk, all.get(i).path());
-            files.remove(all.get(i));
-        }
-    }
-
     @Override
     public void preallocate() {
         links.trySave();
@@ -453,14 +363,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     @Override
-    public void purgeBefore(long zxid) {
-        files.purgeBefore(zxid);
-    }
-
-    @Override
     public void close() {
         try {
-            if (failure.hasOccurred() && writer != null) {
+            if (hasFailed() && writer != null) {
                 writer.close();
             } else {
                 finishFile();
@@ -468,7 +373,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         } catch (IOException e) {
             throw DiskFailure.of("close the log in", directory, e);
         } finally {
-            failure.record(new StorageException("the log is closed", null));
+            fail(new StorageException("the log is closed", null));
             writer = null;
         }
     }

@@ -179,20 +179,12 @@ final class FileLogReader implements LogReader {
 
     @Override
     public long zxid() {
-        return requireCursor().zxid();
+        return LogFileSequence.requireRecord(cursor).zxid();
     }
 
     @Override
     public ByteBuffer record() {
-        return requireCursor().record();
-    }
-
-    private LogCursor requireCursor() {
-        LogCursor entries = cursor;
-        if (entries == null) {
-            throw new IllegalStateException("no current record: next() must return true first");
-        }
-        return entries;
+        return LogFileSequence.requireRecord(cursor).record();
     }
 
     @Override

@@ -3,29 +3,26 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
-import io.zookit.disk.ReadOnlyDisk;
-import io.zookit.disk.RetiredLog;
-import io.zookit.disk.ValueFiles;
-import io.zookit.disk.internal.ArchiveSegments;
-import io.zookit.spi.storage.SnapshotStore;
-import io.zookit.spi.storage.StorageArchive;
-import io.zookit.spi.storage.ValueStore;
+import io.zookit.disk.internal.FileArchive;
+import io.zookit.disk.internal.ZxidFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * Gives read-only access to the logs and snapshots written by this plugin or by Apache ZooKeeper, without opening the
  * storage. A reader's position is the byte offset of an entry in its log file.
  */
-record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchive {
+final class FilesArchive extends FileArchive {
+    FilesArchive(DiskCalls disk, Path data, Path log) {
+        super("files", data, FileNames.in(disk, log), FilesStorage.EPOCHS);
+    }
+
     @Override
-    public SnapshotStore snapshots() {
-        return new SnapshotFiles(disk, data, "");
+    public SnapshotFiles snapshots() {
+        return new SnapshotFiles(disk, data(), "");
     }
 
     @Override
@@ -34,27 +31,8 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
     }
 
     @Override
-    public Optional<ValueStore> values() {
-        return Optional.of(new ValueFiles(new ReadOnlyDisk(disk), data, FilesStorage.EPOCHS));
-    }
-
-    RetiredLog retired() {
-        return new RetiredLog(disk, log, snapshots());
-    }
-
-    @Override
-    public List<Segment> segments() {
-        List<Segment> segments = new ArrayList<>();
-        for (FileNames.Numbered name : FileNames.list(disk, log, FileNames.LOG)) {
-            Path path = log.resolve(name.name());
-            ArchiveSegments.of(disk, "files", name.zxid(), path).ifPresent(segments::add);
-        }
-        return retired().segments(segments);
-    }
-
-    @Override
     public Optional<SegmentReader> read(Segment segment) {
-        Path live = log.resolve(FileNames.of(FileNames.LOG, segment.firstZxid()));
+        Path live = log().directory().resolve(FileNames.of(ZxidFiles.LOG, segment.firstZxid()));
         return retired().read(segment, live, path -> open(path, segment.firstZxid()));
     }
 

@@ -1,11 +1,12 @@
 package io.zookit.storage.files;
 
-import io.zookit.disk.internal.LogFiles;
+import io.zookit.disk.internal.LogOnDisk;
+import io.zookit.disk.internal.ZxidFiles;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /** The metadata that readers need for one log file: its path, first zxid, end offset and index. */
-final class LogFile implements LogFiles.Metadata {
+final class LogFile implements LogOnDisk.Metadata {
     private static final long NOT_KNOWN = -1;
 
     /** Builds the path on demand, because most files of an old directory are never opened. */
@@ -29,8 +30,8 @@ final class LogFile implements LogFiles.Metadata {
     }
 
     /** Returns an old file that recovery does not open. */
-    static LogFile unopened(Path directory, FileNames.Numbered name) {
-        LogFile file = new LogFile(() -> directory.resolve(name.name()), name.zxid(), NOT_KNOWN);
+    static LogFile unopened(Path directory, ZxidFiles.Name name) {
+        LogFile file = new LogFile(() -> directory.resolve(name.text()), name.zxid(), NOT_KNOWN);
         file.mayBeBlank = true;
         return file;
     }

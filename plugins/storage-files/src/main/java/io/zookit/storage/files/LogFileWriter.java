@@ -3,6 +3,7 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFile;
 import io.zookit.disk.UnfinishedFiles;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.ServerClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -95,13 +96,13 @@ final class LogFileWriter implements AutoCloseable {
      * @param lastZxid the zxid of the last entry
      */
     void add(List<ByteBuffer> entries, long lastZxid) throws IOException {
-        if (options.force()) {
+        if (options.forceSync()) {
             // Record in the header that all earlier data is synced. The next fsync makes both this field and the new
             // entries durable.
             file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
         }
         write(entries);
-        if (options.force()) {
+        if (options.forceSync()) {
             force();
         }
         entry.added(lastZxid, end);
@@ -142,7 +143,7 @@ final class LogFileWriter implements AutoCloseable {
 
     /** Truncates the file after its last entry and marks all of it as synced. */
     void finish() throws IOException {
-        if (!options.force()) {
+        if (!options.forceSync()) {
             // The header must not become durable before the entries that it declares synced.
             file.force();
         }

@@ -20,7 +20,7 @@ import java.util.List;
  * the last transaction of the old epoch and the first of the new epoch. In that case both transactions are in the same
  * file, or {@link LogLinks} records that their files are consecutive.
  */
-final class LogGaps {
+record LogGaps(DiskCalls disk, LogLinks links) {
     /**
      * The search stops opening older files after it has scanned this many bytes. A learner that is further behind
      * should receive a snapshot instead of the log.
@@ -29,14 +29,6 @@ final class LogGaps {
 
     /** The same limit once the search has reached files that a purge would delete. */
     private static final long OLD_BYTES_MAX = 16L << 20;
-
-    private final DiskCalls disk;
-    private final LogLinks links;
-
-    LogGaps(DiskCalls disk, LogLinks links) {
-        this.disk = disk;
-        this.links = links;
-    }
 
     /**
      * Summary of one file.

@@ -3,10 +3,12 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.internal.OldFiles;
 import io.zookit.disk.internal.UnsyncedTail;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -22,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Finds the end of the log after a clean shutdown or a crash. Recovery scans the newest file and truncates a torn write
  * (see {@link LogEnd}); older files are validated when they are read. Files written by Apache ZooKeeper are never
  * appended to, so they keep their content unless they end with a torn write.
+ *
+ * @param repairs receives one message per repair
  */
-final class LogRecovery {
+record LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List<String> repairs) {
     /**
      * Result of recovery.
      *
@@ -37,23 +41,6 @@ final class LogRecovery {
     /** The most transactions that Apache ZooKeeper writes between two syncs, unless {@code maxBatchSize} is raised. */
     private static final int APACHE_BATCH_MAX = 1_000;
 
-    private final DiskCalls disk;
-    private final Path directory;
-    private final SnapshotFiles snapshots;
-    private final List<String> repairs;
-
-    /**
-     * Creates the recovery for a log directory.
-     *
-     * @param repairs receives one message per repair
-     */
-    LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List<String> repairs) {
-        this.snapshots = snapshots;
-        this.disk = disk;
-        this.directory = directory;
-        this.repairs = repairs;
-    }
-
     /**
      * Scans the newest file and reads the headers of the other recent ones.
      *
@@ -62,11 +49,10 @@ final class LogRecovery {
     Found recover() {
         List<LogFile> files = new ArrayList<>();
         long lastZxid = 0;
-        List<FileNames.Numbered> names = FileNames.list(disk, directory, FileNames.LOG);
-        int oldCount =
-                OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
+        List<ZxidFiles.Name> names = FileNames.in(disk, directory).list(ZxidFiles.LOG);
+        int oldCount = OldFiles.count(names.stream().map(ZxidFiles.Name::zxid).toList(), snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
-            FileNames.Numbered name = names.get(i);
+            ZxidFiles.Name name = names.get(i);
             if (files.isEmpty()) {
                 lastZxid = addNewest(name, names.subList(0, i), files);
             } else if (i < oldCount) {
@@ -123,8 +109,8 @@ final class LogRecovery {
     }
 
     /** Scans the newest file, adds it to the list and returns its last zxid. If it has no entries, deletes it and returns 0. */
-    private long addNewest(FileNames.Numbered name, List<FileNames.Numbered> older, List<LogFile> files) {
-        LogFile log = LogFile.unread(directory.resolve(name.name()), name.zxid());
+    private long addNewest(ZxidFiles.Name name, List<ZxidFiles.Name> older, List<LogFile> files) {
+        LogFile log = LogFile.unread(directory.resolve(name.text()), name.zxid());
         try (DiskFile file = disk.open(log.path(), DiskCalls.Access.WRITE)) {
             LogCursor end = isBlankFromApache(file, older) ? null : readToEnd(file, log);
             if (end == null || end.offset() == LogFormat.HEADER_BYTES) {
@@ -140,8 +126,8 @@ final class LogRecovery {
     }
 
     /** Adds an older file to the list without reading its entries, or deletes it if Apache ZooKeeper has left it blank. */
-    private void addOlder(FileNames.Numbered name, List<FileNames.Numbered> older, List<LogFile> files) {
-        LogFile log = LogFile.unread(directory.resolve(name.name()), name.zxid());
+    private void addOlder(ZxidFiles.Name name, List<ZxidFiles.Name> older, List<LogFile> files) {
+        LogFile log = LogFile.unread(directory.resolve(name.text()), name.zxid());
         try (DiskFile file = disk.open(log.path(), DiskCalls.Access.READ)) {
             if (isBlankFromApache(file, older)) {
                 remove(log.path());
@@ -158,12 +144,7 @@ final class LogRecovery {
     }
 
     private void remove(Path path) {
-        try {
-            disk.delete(path);
-            disk.forceDirectory(directory);
-        } catch (IOException e) {
-            throw DiskFailure.of("delete", path, e);
-        }
+        PurgedFiles.delete(disk, path);
         repairs.add(path + ": removed the empty log file");
     }
 
@@ -174,13 +155,13 @@ final class LogRecovery {
      * <p>A blank file does not show its writer. It is attributed to ZooKeeper if the preceding log file has no synced offset, which only this storage
      * records, or if this storage has not written the newest snapshot.
      */
-    private boolean isBlankFromApache(DiskFile candidate, List<FileNames.Numbered> older) throws IOException {
+    private boolean isBlankFromApache(DiskFile candidate, List<ZxidFiles.Name> older) throws IOException {
         if (LogEnd.hasHeader(candidate) || !LogEnd.isBlank(candidate)) {
             return false;
         }
         if (!older.isEmpty()) {
             try (DiskFile file =
-                    disk.open(directory.resolve(older.get(older.size() - 1).name()), DiskCalls.Access.READ)) {
+                    disk.open(directory.resolve(older.get(older.size() - 1).text()), DiskCalls.Access.READ)) {
                 if (LogEnd.hasHeader(file) && LogEnd.syncedOffset(file) == 0) {
                     return true;
                 }

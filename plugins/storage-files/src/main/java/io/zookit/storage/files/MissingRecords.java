@@ -8,14 +8,7 @@ import io.zookit.spi.storage.SnapshotStore;
  * Detects lost transactions between two log files. A gap that no link proves is harmless if a snapshot covers it; Apache
  * ZooKeeper leaves one when it receives a snapshot from its leader.
  */
-final class MissingRecords {
-    private final LogLinks links;
-    private final SnapshotStore snapshots;
-
-    MissingRecords(LogLinks links, SnapshotStore snapshots) {
-        this.links = links;
-        this.snapshots = snapshots;
-    }
+record MissingRecords(LogLinks links, SnapshotStore snapshots) {
 
     /**
      * Returns whether transactions are missing between two files.

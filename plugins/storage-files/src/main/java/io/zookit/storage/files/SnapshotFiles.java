@@ -3,9 +3,9 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
-import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.UnfinishedFiles;
-import io.zookit.disk.internal.SnapshotListing;
+import io.zookit.disk.internal.ListedSnapshots;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Acl;
 import io.zookit.snapshotformat.SnapshotFormatException;
 import io.zookit.snapshotformat.SnapshotInput;
@@ -24,17 +24,14 @@ import java.util.zip.ZipException;
  * Stores each snapshot in its own file, optionally compressed. This storage gives a file its final name only when it is
  * complete. A file written by Apache ZooKeeper may be incomplete and is then reported as corrupt when it is read.
  */
-final class SnapshotFiles extends SnapshotsOnDisk {
+final class SnapshotFiles extends ListedSnapshots {
     /** File name suffix of gzip-compressed snapshots. */
     static final String GZIP = ".gz";
 
     /** File name suffix of Snappy-compressed snapshots. */
     static final String SNAPPY = ".snappy";
 
-    private final DiskCalls disk;
-    private final Path directory;
     private final String packing;
-    private final SnapshotListing listing;
     /**
      * The ACLs of the last snapshot written or the first one read. The next snapshot probably has the same ACLs, so its
      * ACL table starts with them.
@@ -47,21 +44,8 @@ final class SnapshotFiles extends SnapshotsOnDisk {
      * @param packing the compression suffix for new files: empty, {@link #GZIP} or {@link #SNAPPY}
      */
     SnapshotFiles(DiskCalls disk, Path directory, String packing) {
-        this.disk = disk;
-        this.directory = directory;
+        super(FileNames.in(disk, directory));
         this.packing = packing;
-        this.listing = new SnapshotListing(
-                disk, directory, action -> FileNames.forEach(disk, directory, FileNames.SNAPSHOT, action));
-    }
-
-    @Override
-    public List<Long> zxids() {
-        return listing.zxids();
-    }
-
-    @Override
-    public long completedMillis(long zxid) {
-        return listing.completedMillis(zxid);
     }
 
     @Override
@@ -70,9 +54,9 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         // another compression suffix.
         List<Path> before = paths(zxid);
         String name = before.isEmpty()
-                ? FileNames.of(FileNames.SNAPSHOT, zxid) + packing
+                ? FileNames.of(ZxidFiles.SNAPSHOT, zxid) + packing
                 : String.valueOf(before.get(0).getFileName());
-        listing.expect(new SnapshotListing.Name(name, zxid));
+        expect(new ZxidFiles.Name(name, zxid));
         return new SnapshotFileWriter(disk, directory.resolve(name), zxid, lists, this::remember, whenOver);
     }
 
@@ -87,7 +71,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         try (SnapshotWriter writer = new SnapshotFileWriter(disk, fresh, 0, List.of(), this::remember, () -> {})) {
             content.accept(writer);
         }
-        Path path = directory.resolve(FileNames.of(FileNames.SNAPSHOT, 0));
+        Path path = directory.resolve(FileNames.of(ZxidFiles.SNAPSHOT, 0));
         try {
             disk.rename(fresh, path);
             disk.forceDirectory(directory);
@@ -98,11 +82,11 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     /** Returns whether Zookit has written the newest snapshot; false if there is none or its header is unreadable. */
     boolean isNewestOurs() {
-        List<FileNames.Numbered> all = FileNames.list(disk, directory, FileNames.SNAPSHOT);
+        List<ZxidFiles.Name> all = files.list(ZxidFiles.SNAPSHOT);
         if (all.isEmpty()) {
             return false;
         }
-        String name = all.get(all.size() - 1).name();
+        String name = all.get(all.size() - 1).text();
         try (DiskFile file = disk.open(directory.resolve(name), DiskCalls.Access.READ)) {
             return SnapshotReader.readHeader(
                     new SnapshotInput(SnapshotCompression.decompress(name, DiskStreams.input(file))));
@@ -121,23 +105,14 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     protected void readFile(long zxid, SnapshotSink sink) {
         List<Path> found = paths(zxid);
         if (found.isEmpty()) {
-            throw new StorageException(directory + " has no snapshot " + FileNames.of(FileNames.SNAPSHOT, zxid), null);
+            throw new StorageException(directory + " has no snapshot " + FileNames.of(ZxidFiles.SNAPSHOT, zxid), null);
         }
+        // The files of a snapshot differ only in compression, and an uncompressed one sorts first.
         Path path = found.get(0);
         AclRecordingSink listed = lists.isEmpty() ? new AclRecordingSink(sink) : null;
         new SnapshotFileReader(disk, path, zxid).read(listed == null ? sink : listed);
         if (listed != null) {
             remember(listed.lists());
         }
-    }
-
-    @Override
-    protected void deleteFiles(long zxid) {
-        listing.delete(zxid);
-    }
-
-    /** Returns the files of a snapshot, which differ only in compression. The first is used; an uncompressed one sorts first. */
-    List<Path> paths(long zxid) {
-        return listing.paths(zxid);
     }
 }

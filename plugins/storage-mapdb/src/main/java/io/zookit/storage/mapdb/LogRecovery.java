@@ -8,6 +8,7 @@ import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.internal.OldFiles;
 import io.zookit.disk.internal.UnsyncedTail;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Corrupt frames are skipped, and left unchanged, if the next valid frame shows that the newest snapshot includes all
  * their records.
+ *
+ * @param repairs receives one message per repair
  */
-final class LogRecovery {
+record LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List<String> repairs) {
     /**
      * Result of recovery.
      *
@@ -60,23 +63,6 @@ final class LogRecovery {
 
     /** Of a segment with more than twice this size, only this last part is scanned. Readers validate the rest. */
     static final int SCANNED_BYTES = 32 << 20;
-
-    private final DiskCalls disk;
-    private final Path directory;
-    private final SnapshotStore snapshots;
-    private final List<String> repairs;
-
-    /**
-     * Creates the recovery for a log directory.
-     *
-     * @param repairs receives one message per repair
-     */
-    LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List<String> repairs) {
-        this.snapshots = snapshots;
-        this.disk = disk;
-        this.directory = directory;
-        this.repairs = repairs;
-    }
 
     /**
      * Reads the headers of the recent segments and scans the last segment.
@@ -165,10 +151,12 @@ final class LogRecovery {
     }
 
     private List<LogSegment> readHeaders() {
-        List<Long> zxids = FileNames.zxids(disk, directory, FileNames.LOG);
+        List<Long> zxids = FileNames.in(disk, directory).list(ZxidFiles.LOG).stream()
+                .map(ZxidFiles.Name::zxid)
+                .toList();
         List<LogSegment> segments = new ArrayList<>();
         for (long zxid : zxids) {
-            segments.add(new LogSegment(disk, directory.resolve(FileNames.of(FileNames.LOG, zxid)), zxid));
+            segments.add(new LogSegment(disk, directory.resolve(FileNames.of(ZxidFiles.LOG, zxid)), zxid));
         }
         segments.subList(OldFiles.count(zxids, snapshots), segments.size()).forEach(LogSegment::load);
         return segments;
@@ -302,7 +290,7 @@ final class LogRecovery {
     /** Creates the exception for a segment whose predecessor does not exist. */
     static CorruptStorageException missingBefore(LogSegment segment) {
         return new CorruptStorageException(segment.path() + " follows "
-                + FileNames.of(FileNames.LOG, segment.header().previousSegment())
+                + FileNames.of(ZxidFiles.LOG, segment.header().previousSegment())
                 + ", which is missing in this directory");
     }
 

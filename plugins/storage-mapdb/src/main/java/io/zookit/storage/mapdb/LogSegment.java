@@ -1,7 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.internal.LogFiles;
+import io.zookit.disk.internal.LogOnDisk;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The metadata that readers need for one log file: its path, header, index and readable length. Thread-safe. */
-final class LogSegment implements LogFiles.Metadata {
+final class LogSegment implements LogOnDisk.Metadata {
     private final Path path;
     private final long firstZxid;
     private volatile @Nullable SegmentHeader header;

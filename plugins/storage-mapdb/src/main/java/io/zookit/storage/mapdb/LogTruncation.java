@@ -2,6 +2,7 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Zxid;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,21 +16,9 @@ import java.util.function.LongSupplier;
  * <p>A segment that is large, or has no room for a copy, is <em>split</em> instead. Only the last retained frame is copied, into a new
  * segment. {@link LogRecovery#finishSplit} then shortens the old file, also after a crash.
  */
-final class LogTruncation {
+record LogTruncation(DiskCalls disk, SegmentSpace space, LogRecovery recovery, LongSupplier salts) {
     /** The copy merges frames up to this size, because each frame is one write, which may bypass the page cache. */
     private static final int MERGED_FRAME_BYTES = 256 * 1024;
-
-    private final DiskCalls disk;
-    private final SegmentSpace space;
-    private final LogRecovery recovery;
-    private final LongSupplier salts;
-
-    LogTruncation(DiskCalls disk, SegmentSpace space, LogRecovery recovery, LongSupplier salts) {
-        this.disk = disk;
-        this.space = space;
-        this.recovery = recovery;
-        this.salts = salts;
-    }
 
     /**
      * Returns whether a segment contains a record with exactly this zxid.
@@ -95,7 +84,7 @@ final class LogTruncation {
     private LogSegment create(SegmentHeader header, LogSegment source, FrameCursor cursor, long offset, long lastZxid) {
         // Add room for the empty frame that seals the copy.
         try (DiskVolume target = space.create(SegmentHeader.BYTES + cursor.end() - offset + FrameLayout.HEADER_BYTES)) {
-            Path path = source.path().resolveSibling(FileNames.of(FileNames.LOG, header.firstZxid()));
+            Path path = source.path().resolveSibling(FileNames.of(ZxidFiles.LOG, header.firstZxid()));
             header.write(target);
             LogSegment created = new LogSegment(path, header, SegmentHeader.BYTES);
             SegmentTail tail = SegmentTail.ofNew(created, target);

@@ -1,20 +1,14 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.ReadOnlyDisk;
-import io.zookit.disk.RetiredLog;
-import io.zookit.disk.ValueFiles;
-import io.zookit.disk.internal.ArchiveSegments;
+import io.zookit.disk.internal.FileArchive;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SortedTables;
-import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,30 +17,16 @@ import java.util.Set;
  * Gives read-only access to this plugin's logs and snapshots, without opening the storage. A reader's position is the
  * byte offset of a frame (record batch) in its log segment.
  */
-record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchive {
+final class MapdbArchive extends FileArchive {
     private static final String FORMAT = "mapdb";
 
-    @Override
-    public SnapshotStore snapshots() {
-        return new SnapshotFiles(disk, data);
+    MapdbArchive(DiskCalls disk, Path data, Path log) {
+        super(FORMAT, data, FileNames.in(disk, log), Set.of());
     }
 
     @Override
-    public Optional<ValueStore> values() {
-        return Optional.of(new ValueFiles(new ReadOnlyDisk(disk), data, Set.of()));
-    }
-
-    RetiredLog retired() {
-        return new RetiredLog(disk, log, snapshots());
-    }
-
-    @Override
-    public List<Segment> segments() {
-        List<Segment> segments = new ArrayList<>();
-        for (long zxid : FileNames.zxids(disk, log, FileNames.LOG)) {
-            ArchiveSegments.of(disk, FORMAT, zxid, path(zxid)).ifPresent(segments::add);
-        }
-        return retired().segments(segments);
+    public SnapshotFiles snapshots() {
+        return new SnapshotFiles(disk, data());
     }
 
     @Override
@@ -100,7 +80,7 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
     }
 
     private Path path(long zxid) {
-        return log.resolve(FileNames.of(FileNames.LOG, zxid));
+        return log().directory().resolve(FileNames.of(ZxidFiles.LOG, zxid));
     }
 
     private static final class Frames implements SegmentReader {

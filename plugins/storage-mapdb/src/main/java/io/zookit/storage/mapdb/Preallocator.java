@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskBlocks;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.StorageException;
 import org.slf4j.Logger;
@@ -86,7 +87,7 @@ final class Preallocator {
         long length = DiskBlocks.roundUp(tail.length());
         // The request is capped at a full reserve, and then by the configured limits of the zeros and of the segment.
         long wanted = nextStepEnd(Math.min(length + bytes, end + RESERVE_BYTES));
-        long limit = Math.min(end + options.growthBytes(), options.segmentBytesMax());
+        long limit = Math.min(end + options.growthBytes(), options.fileBytesMax());
         long newLength = DiskBlocks.roundUp(Math.min(wanted, limit));
         // Half of the configured limit suffices. Otherwise, a small limit would need an extension after every frame.
         boolean hasEnoughReserve = length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2);

@@ -4,6 +4,7 @@ import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.UnfinishedFiles;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;

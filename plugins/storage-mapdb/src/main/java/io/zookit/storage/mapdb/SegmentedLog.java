@@ -1,18 +1,15 @@
 package io.zookit.storage.mapdb;
 
-import io.zookit.disk.DiskCalls;
-import io.zookit.disk.LogPlace;
-import io.zookit.disk.PurgedFiles;
-import io.zookit.disk.RetiredLog;
-import io.zookit.disk.internal.LogFailure;
-import io.zookit.disk.internal.LogFiles;
+import io.zookit.disk.StorageDirectories;
+import io.zookit.disk.internal.LogOnDisk;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.disk.internal.UnsyncedTail;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.storage.TransactionLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,14 +35,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Unless noted otherwise, fields are used only by one writing thread at a time, which must not be interrupted.
  */
-final class SegmentedLog implements TransactionLog, AutoCloseable {
+final class SegmentedLog extends LogOnDisk<LogSegment> {
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentedLog.class);
     // A batch that grows beyond this size is synced early, which bounds the buffer.
     private static final int FRAME_BYTES_MAX = 16 << 20;
     private static final long IDLE_NANOS = 1_000_000_000L;
 
-    private final DiskCalls disk;
-    private final Path directory;
     private final LogOptions options;
     private final ServerClock clock;
     private final SegmentSpace space;
@@ -53,14 +48,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private final LongSupplier salts;
     private final LogRecovery recovery;
     private final SnapshotGap snapshotGap;
-    private final LogPlace place;
-    private final RetiredLog retired;
+    private final Runnable beforeFirstSegment;
     private final FrameBuilder frame = new FrameBuilder();
-    private final LogFiles<LogSegment> segments;
-    private final LogFailure failure;
-
-    /** Written by the writing thread and read by any thread. */
-    private volatile long lastZxid;
 
     private @Nullable SegmentTail tail;
     // The frames of the tail that recovery has found, until they are known to be durable.
@@ -82,21 +71,17 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
      * @param snapshotGap tracks the <em>snapshot gap</em>: the transactions that are missing from the log because the
      *     server received a snapshot from its leader instead. Such a gap cannot be detected from the zxids if the log
      *     continues in a later epoch
-     * @param place the log directory marker, updated when the log becomes non-empty or empty
      */
     SegmentedLog(
-            DiskCalls disk,
-            Path directory,
+            StorageDirectories directories,
             LogOptions options,
             ServerClock clock,
             LongSupplier salts,
             LogRecovery recovery,
             LogRecovery.Found found,
             SnapshotGap snapshotGap,
-            LogPlace place,
-            RetiredLog retired) {
-        this.disk = disk;
-        this.directory = directory;
+            Runnable beforeFirstSegment) {
+        super(recovery.disk(), directories, recovery.snapshots(), found.segments(), found.lastZxid());
         this.options = options;
         this.clock = clock;
         this.space = new SegmentSpace(disk, directory, options);
@@ -104,31 +89,12 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.salts = salts;
         this.recovery = recovery;
         this.snapshotGap = snapshotGap;
-        this.place = place;
-        this.retired = retired;
-        this.segments = new LogFiles<>(disk, retired, found.segments());
-        this.failure = new LogFailure(directory);
+        this.beforeFirstSegment = beforeFirstSegment;
+
         this.tail = found.tail();
         this.unsynced = found.unsynced();
-        this.lastZxid = found.lastZxid();
+
         this.chainZxid = found.lastZxid();
-        // The server has stopped after a snapshot, before the next record could start a segment.
-        this.rollRequested = tail != null && lastZxid <= recovery.newestSnapshotZxid();
-        if (tail == null) {
-            place.ends();
-        } else {
-            place.begins();
-        }
-    }
-
-    @Override
-    public long firstZxid() {
-        return segments.firstZxid();
-    }
-
-    @Override
-    public long lastZxid() {
-        return lastZxid;
     }
 
     @Override
@@ -137,18 +103,12 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         // after the gap is stored first, and the record is logged afterwards. If a crash came in between, the stored
         // zxid exceeds lastZxid and may have overwritten the stored end of an older gap. The log is then known to be
         // contiguous only from its last record.
-        return Math.max(
-                SegmentGaps.unbrokenFrom(disk, segments.all(), lastZxid), Math.min(snapshotGap.end(), lastZxid));
-    }
-
-    @Override
-    public int filesNeededAfter(long snapshotZxid) {
-        return segments.countNeededAfter(snapshotZxid);
+        return Math.max(SegmentGaps.unbrokenFrom(disk, files(), lastZxid), Math.min(snapshotGap.end(), lastZxid));
     }
 
     @Override
     public long precedingZxid() {
-        List<LogSegment> all = segments.all();
+        List<LogSegment> all = files();
         return all.isEmpty() ? 0 : all.get(0).previousZxid();
     }
 
@@ -159,7 +119,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void append(long zxid, byte[] bytes, int offset, int length) {
-        failure.requireNone();
+        requireNoFailure();
         long last = frame.isEmpty() ? chainZxid : frame.lastZxid();
         if (zxid <= last) {
             throw new IllegalStateException(
@@ -176,7 +136,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void sync() {
-        failure.requireNone();
+        requireNoFailure();
         try {
             if (tail != null && unsynced != null) {
                 recovery.rewrite(tail.segment(), unsynced);
@@ -195,7 +155,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             }
             publish(target);
         } catch (RuntimeException e) {
-            throw failure.record(e);
+            throw fail(e);
         }
     }
 
@@ -203,18 +163,16 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     public void preallocate() {
         SegmentTail current = tail;
         // A server that has logged nothing leaves its files as it found them.
-        if (current == null || !needsSeal || !options.forceSync() || failure.hasOccurred()) {
+        if (current == null || !needsSeal || !options.forceSync() || hasFailed()) {
             return;
         }
         // To the caller, a slow sync looks like an idle log.
         boolean isIdle = frame.isEmpty() && clock.monotonicNanos() - lastSyncNanos >= IDLE_NANOS;
-        try {
+        modify("preallocate the log in", () -> {
             if (isIdle && !current.segment().isDamaged() && preallocator.restoreReserve(current)) {
                 force(current);
             }
-        } catch (RuntimeException e) {
-            throw failure.record(e);
-        }
+        });
     }
 
     private void force(SegmentTail target) {
@@ -235,12 +193,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     /** Makes the frame that was just written visible to readers. */
     private void publish(SegmentTail target) {
         target.publish();
-        List<LogSegment> all = segments.all();
+        List<LogSegment> all = files();
         if (all.isEmpty() || all.get(all.size() - 1) != target.segment()) {
-            segments.add(target.segment());
-            if (all.isEmpty()) {
-                place.begins();
-            }
+            addFile(target.segment());
         }
         chainZxid = frame.lastZxid();
         lastZxid = chainZxid;
@@ -250,8 +205,10 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     /** Returns the segment for the next frame: the current one if it can take the frame, otherwise a new one. */
     private SegmentTail tailFor(int paddedLength) {
         SegmentTail current = tail;
+        // The server may have stopped after a snapshot, before the next record could start a segment.
+        rollRequested |= current != null && !needsSeal && lastZxid <= recovery.newestSnapshotZxid();
         // On a full disk, only the reserve of the current segment has room. It must also fit below the size limit.
-        long limit = options.segmentBytesMax();
+        long limit = options.fileBytesMax();
         boolean isAtReserve =
                 current != null && current.end() > limit - Math.min(limit / 16, Preallocator.RESERVE_BYTES);
         rollRequested = (rollRequested || isAtReserve) && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
@@ -262,8 +219,11 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                 && current.hasRoomFor(paddedLength, limit)) {
             return current;
         }
-        finishTail();
-        segments.releaseSpace();
+        finishFile();
+        releaseSpace();
+        if (files().isEmpty()) {
+            beforeFirstSegment.run();
+        }
         SegmentTail created = beginSegment(paddedLength);
         tail = created;
         rollRequested = false;
@@ -272,7 +232,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     }
 
     /** Syncs and closes the current segment, and frees its preallocated space. */
-    private void finishTail() {
+    @Override
+    protected void finishFile() {
         SegmentTail current = tail;
         if (current != null) {
             if (current.isUnsynced()) {
@@ -286,13 +247,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private SegmentTail beginSegment(int paddedLength) {
         DiskVolume volume = space.create(SegmentHeader.BYTES + (long) paddedLength);
         try {
-            List<LogSegment> all = segments.all();
+            List<LogSegment> all = files();
             long previousSegment = all.isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
             SegmentHeader header =
                     new SegmentHeader(salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, 0, 0);
             header.write(volume);
             volume.sync();
-            Path path = directory.resolve(FileNames.of(FileNames.LOG, header.firstZxid()));
+            Path path = directory.resolve(FileNames.of(ZxidFiles.LOG, header.firstZxid()));
             recovery.nameSegment(volume, path);
             LogSegment segment = new LogSegment(path, header, SegmentHeader.BYTES);
             return SegmentTail.ofNew(segment, volume);
@@ -316,28 +277,23 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public LogReader read(long afterZxid) {
-        return new SegmentedLogReader(disk, segments::all, segments::forget, afterZxid);
-    }
-
-    @Override
-    public void purgeBefore(long zxid) {
-        segments.purgeBefore(zxid);
+        return new SegmentedLogReader(disk, this::files, this::forget, afterZxid);
     }
 
     @Override
     public void truncateAfter(long zxid) {
-        failure.requireNone();
+        requireNoFailure();
         Check.state(frame.isEmpty(), "the log must be synced before truncation");
         sync();
         if (zxid == lastZxid) {
             chainZxid = zxid;
         } else {
-            segments.withoutPurge(() -> truncate(zxid));
+            withoutPurge(() -> truncate(zxid));
         }
     }
 
     private void truncate(long zxid) {
-        List<LogSegment> all = segments.all();
+        List<LogSegment> all = files();
         LogTruncation truncation = new LogTruncation(disk, space, recovery, salts);
         int keptCount;
         try {
@@ -349,34 +305,12 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             retire(zxid, zxid);
             return;
         }
-        try {
-            removeAfter(all, keptCount, zxid, truncation);
-        } catch (RuntimeException e) {
-            throw failure.record(e);
-        }
+        modify(TRUNCATE, () -> removeAfter(all, keptCount, zxid, truncation));
     }
 
     @Override
-    public void retire(long committedZxid, long snapshotZxid) {
-        failure.requireNone();
-        Check.state(frame.isEmpty(), "the log must be synced before it is retired");
-        if (lastZxid == 0) {
-            return;
-        }
-        try {
-            finishTail();
-            place.ends();
-            segments.retire(committedZxid, snapshotZxid);
-            endAt(0);
-        } catch (RuntimeException e) {
-            throw failure.record(e);
-        }
-    }
-
-    @Override
-    public void leaveFile(long snapshotZxid) {
-        retire(snapshotZxid, snapshotZxid);
-        segments.reserveSpace(directory);
+    protected boolean hasPending() {
+        return !frame.isEmpty();
     }
 
     /** Returns the number of segments that a truncation retains, fully or in part. Modifies nothing. */
@@ -404,15 +338,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     /** Deletes all but the first {@code keptCount} segments, and shortens the last of those to end at {@code zxid}. */
     private void removeAfter(List<LogSegment> all, int keptCount, long zxid, LogTruncation truncation) {
         closeTail();
-        if (keptCount == 0) {
-            place.ends();
-        }
-        List<LogSegment> kept = new ArrayList<>(all.subList(0, keptCount));
-        segments.replace(kept);
-        for (int i = all.size() - 1; i >= keptCount; i--) {
-            // Each deletion is durable before the next, so that a power failure leaves no gap in the log.
-            PurgedFiles.delete(disk, all.get(i).path());
-        }
+        keepOldest(keptCount);
+        List<LogSegment> kept = new ArrayList<>(files());
         if (!kept.isEmpty()) {
             LogSegment last = kept.get(keptCount - 1);
             LogSegment successor = keptCount < all.size() ? all.get(keptCount) : null;
@@ -422,7 +349,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                 kept.remove(last);
                 kept.addAll(truncation.rewrite(last, zxid));
                 // Readers must learn of the change before a file becomes shorter.
-                segments.replace(kept);
+                replaceFiles(kept);
                 recovery.finishSplit(kept);
                 last = kept.get(kept.size() - 1);
                 end = recovery.openEnd(last, null);
@@ -435,13 +362,14 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                         null);
             }
         }
-        segments.replace(kept);
+        replaceFiles(kept);
         endAt(zxid);
     }
 
-    private void endAt(long zxid) {
+    @Override
+    protected void endAt(long zxid) {
         snapshotGap.truncated(zxid);
-        lastZxid = segments.isEmpty() ? 0 : zxid;
+        lastZxid = files().isEmpty() ? 0 : zxid;
         chainZxid = zxid;
         needsSeal = true;
     }
@@ -456,9 +384,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             SegmentTail current = tail;
             frame.clear(current == null ? 0 : current.end());
             if (current != null
-                    && !failure.hasOccurred()
+                    && !hasFailed()
                     && needsSeal
-                    && current.hasRoomFor(frame.paddedLength(), options.segmentBytesMax())) {
+                    && current.hasRoomFor(frame.paddedLength(), options.fileBytesMax())) {
                 current.force();
                 current.write(frame, chainZxid);
                 current.force();

@@ -140,7 +140,7 @@ final class SegmentedLogReader implements LogReader {
             }
         }
         if (lastZxidKnown && (frames.previousZxid() < lastZxid || frames.previousZxid() > lastUnneededZxid)) {
-            throw damaged(current, frames, "the frame does not follow the one before it");
+            throw LogRecovery.damaged(current, frames.offset(), "the frame does not follow the one before it");
         }
         current.index().note(frames.firstZxid(), frames.offset());
         lastZxid = frames.lastZxid();
@@ -153,37 +153,25 @@ final class SegmentedLogReader implements LogReader {
             return log.changed();
         }
         if (successor == null) {
-            return damaged(current, frames, frames.problem());
+            return LogRecovery.damaged(current, frames.offset(), frames.problem());
         }
         return successor.header().previousSegment() != current.firstZxid()
                 ? LogRecovery.missingBefore(successor)
-                : damaged(
+                : LogRecovery.damaged(
                         current,
-                        frames,
+                        frames.offset(),
                         frames.problem() + ", but the next log file follows zxid "
                                 + Zxid.text(successor.previousZxid()));
     }
 
-    private static CorruptStorageException damaged(LogSegment segment, FrameCursor frames, String problem) {
-        return LogRecovery.damaged(segment, frames.offset(), problem);
-    }
-
     @Override
     public long zxid() {
-        return current().zxid();
+        return LogFileSequence.requireRecord(cursor).zxid();
     }
 
     @Override
     public ByteBuffer record() {
-        return current().record();
-    }
-
-    private FrameCursor current() {
-        FrameCursor frames = cursor;
-        if (frames == null) {
-            throw new IllegalStateException("no current record: next() must return true first");
-        }
-        return frames;
+        return LogFileSequence.requireRecord(cursor).record();
     }
 
     @Override

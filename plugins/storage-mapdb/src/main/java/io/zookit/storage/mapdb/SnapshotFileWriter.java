@@ -323,6 +323,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         } catch (IOException e) {
             throw DiskFailure.of("complete", target, e);
         }
+        new SnapshotPlaceholder(disk, directory).delete();
     }
 
     @Override

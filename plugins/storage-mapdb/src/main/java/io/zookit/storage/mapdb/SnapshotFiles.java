@@ -1,72 +1,58 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.SnapshotsOnDisk;
-import io.zookit.disk.internal.SnapshotListing;
+import io.zookit.disk.internal.ListedSnapshots;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 
 /** Stores each snapshot in its own file. A file gets its final name only when it is complete. */
-final class SnapshotFiles extends SnapshotsOnDisk {
-    private final DiskCalls disk;
-    private final Path directory;
+final class SnapshotFiles extends ListedSnapshots {
     private final LongSupplier loggedZxid;
     private final ThreadFactory threads;
-    private final SnapshotListing listing;
+
+    /** Whether a snapshot at zxid 0 has been started, which the placeholder must not replace. Guarded by this object. */
+    private boolean hasStartedAtZero;
 
     SnapshotFiles(DiskCalls disk, Path directory) {
         this(disk, directory, () -> 0, Thread::new);
     }
 
     SnapshotFiles(DiskCalls disk, Path directory, LongSupplier loggedZxid, ThreadFactory threads) {
+        super(new SnapshotPlaceholder(disk, directory).otherFiles());
         this.threads = threads;
         this.loggedZxid = loggedZxid;
-        this.disk = disk;
-        this.directory = directory;
-        this.listing = new SnapshotListing(
-                disk, directory, action -> FileNames.forEach(disk, directory, FileNames.SNAPSHOT, action));
     }
 
     @Override
-    public List<Long> zxids() {
-        return listing.zxids();
-    }
-
-    @Override
-    public long completedMillis(long zxid) {
-        return listing.completedMillis(zxid);
-    }
-
-    @Override
-    protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
-        listing.expect(name(zxid));
+    protected synchronized SnapshotWriter writeFile(long zxid, Runnable whenOver) {
+        hasStartedAtZero |= zxid == 0;
+        expect(name(zxid));
         return new SnapshotFileWriter(disk, path(zxid), zxid, loggedZxid, threads, whenOver);
     }
 
-    @Override
-    protected void readFile(long zxid, SnapshotSink sink) {
-        DiskVolume volume = DiskVolume.open(disk, path(zxid), DiskCalls.Access.READ);
-        try {
-            new SnapshotFileReader(volume, zxid, sink).read();
-        } finally {
-            volume.close();
+    /** Writes the {@link SnapshotPlaceholder} unless there is a snapshot. */
+    synchronized void writePlaceholder() {
+        if (!hasStartedAtZero && zxids().isEmpty()) {
+            new SnapshotPlaceholder(disk, directory).write();
         }
     }
 
     @Override
-    protected void deleteFiles(long zxid) {
-        listing.delete(zxid);
+    protected void readFile(long zxid, SnapshotSink sink) {
+        try (DiskVolume volume = DiskVolume.open(disk, path(zxid), DiskCalls.Access.READ)) {
+            new SnapshotFileReader(volume, zxid, sink).read();
+        }
     }
 
-    Path path(long zxid) {
+    private Path path(long zxid) {
         return directory.resolve(name(zxid).text());
     }
 
-    private static SnapshotListing.Name name(long zxid) {
-        return new SnapshotListing.Name(FileNames.of(FileNames.SNAPSHOT, zxid), zxid);
+    private static ZxidFiles.Name name(long zxid) {
+        return new ZxidFiles.Name(FileNames.of(ZxidFiles.SNAPSHOT, zxid), zxid);
     }
 }

@@ -1,5 +1,6 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
@@ -48,11 +49,7 @@ final class SnapshotGap {
      * zxid. If so, durably stores that zxid as the end of the gap.
      */
     boolean isBefore(long zxid, long previous) {
-        if (Zxid.epoch(zxid) == Zxid.epoch(previous)) {
-            return false;
-        }
-        List<Long> zxids = snapshots.zxids();
-        boolean isGap = !zxids.isEmpty() && zxids.get(0) > previous;
+        boolean isGap = Zxid.epoch(zxid) != Zxid.epoch(previous) && SnapshotsOnDisk.newestZxid(snapshots) > previous;
         if (isGap) {
             save(zxid);
         }

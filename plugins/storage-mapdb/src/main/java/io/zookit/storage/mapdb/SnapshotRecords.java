@@ -6,7 +6,6 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.wire.BlockDecoder;
 import io.zookit.wire.WireFormatException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,54 +80,33 @@ final class SnapshotRecords {
     }
 
     private void readSession(ByteBuffer bytes) {
-        long id;
-        int timeoutMillis;
-        try {
-            id = bytes.getLong();
-            timeoutMillis = bytes.getInt();
-        } catch (BufferUnderflowException e) {
-            throw tooShort();
-        }
+        requireRemaining(bytes, Long.BYTES + Integer.BYTES);
         sessions++;
-        sink.session(id, timeoutMillis);
+        sink.session(bytes.getLong(), bytes.getInt());
     }
 
     private List<Acl> readAcl(ByteBuffer bytes) {
-        try {
-            int count = bytes.getInt();
-            if (count < 0 || count > bytes.remaining() / ACL_ENTRY_BYTES_MIN) {
-                throw tooShort();
-            }
-            List<Acl> acl = new ArrayList<>(count);
-            for (int i = 0; i < count; i++) {
-                acl.add(Acl.of(bytes.getInt(), readString(bytes), readString(bytes)));
-            }
-            // Most znodes have the open ACL, and the tree recognizes the shared instance by identity.
-            return acl.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(acl);
-        } catch (BufferUnderflowException e) {
-            throw tooShort();
+        int count = readInt(bytes);
+        requireRemaining(bytes, (long) count * ACL_ENTRY_BYTES_MIN);
+        List<Acl> acl = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            acl.add(Acl.of(readInt(bytes), readString(bytes), readString(bytes)));
         }
+        // Most znodes have the open ACL, and the tree recognizes the shared instance by identity.
+        return acl.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(acl);
     }
 
     private void readNode(ByteBuffer bytes, ByteBuffer readOnly) {
-        String path;
-        List<Acl> acl;
-        PersistedStat stat;
-        ByteBuffer data;
-        try {
-            path = readString(bytes);
-            int aclIndex = bytes.getInt();
-            if (aclIndex < 0 || aclIndex >= acls.size()) {
-                throw damaged.apply("a znode refers to ACL " + aclIndex + ", which does not exist");
-            }
-            acl = acls.get(aclIndex);
-            stat = PersistedStat.read(bytes);
-            data = readData(bytes, readOnly);
-        } catch (BufferUnderflowException e) {
-            throw tooShort();
+        String path = readString(bytes);
+        requireRemaining(bytes, SnapshotLayout.NODE_FIXED_BYTES);
+        int aclIndex = bytes.getInt();
+        if (aclIndex < 0 || aclIndex >= acls.size()) {
+            throw damaged.apply("a znode refers to ACL " + aclIndex + ", which does not exist");
         }
+        PersistedStat stat = PersistedStat.read(bytes);
+        ByteBuffer data = readData(bytes, readOnly);
         nodes++;
-        sink.node(path, data, acl, stat);
+        sink.node(path, data, acls.get(aclIndex), stat);
     }
 
     private @Nullable ByteBuffer readData(ByteBuffer bytes, ByteBuffer readOnly) {
@@ -143,20 +121,21 @@ final class SnapshotRecords {
     }
 
     private String readString(ByteBuffer bytes) {
-        int length = bytes.getInt();
+        int length = readInt(bytes);
         requireRemaining(bytes, length);
         String text = new String(bytes.array(), bytes.arrayOffset() + bytes.position(), length, StandardCharsets.UTF_8);
         bytes.position(bytes.position() + length);
         return text;
     }
 
-    private void requireRemaining(ByteBuffer bytes, int length) {
+    private void requireRemaining(ByteBuffer bytes, long length) {
         if (length < 0 || length > bytes.remaining()) {
-            throw tooShort();
+            throw damaged.apply("a record is truncated");
         }
     }
 
-    private CorruptStorageException tooShort() {
-        return damaged.apply("a record is truncated");
+    private int readInt(ByteBuffer bytes) {
+        requireRemaining(bytes, Integer.BYTES);
+        return bytes.getInt();
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.RealDisk;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -340,7 +341,12 @@ final class MapdbStorageTest {
             Files.createFile((foreign.startsWith("log") ? log : data).resolve(foreign));
         }
         try (Storage storage = new MapdbStorage(
-                new RealDisk(false), data, log, true, Storages.OPTIONS, ServerClock.system(), 1, Thread::new)) {
+                new MapdbArchive(new RealDisk(false), data, log),
+                true,
+                Storages.OPTIONS,
+                ServerClock.system(),
+                1,
+                Thread::new)) {
             try (Storage view = storage.readOnlyView().orElseThrow()) {
                 view.open();
             }

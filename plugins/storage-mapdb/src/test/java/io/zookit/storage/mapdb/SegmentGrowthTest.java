@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.internal.LogOptions;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -51,9 +53,10 @@ final class SegmentGrowthTest {
     private Storage open(DiskCalls calls) {
         LogOptions options = new LogOptions(8 << 20, segmentBytesMax, true, 1_000);
         Storage storage = new MapdbStorage(
-                calls,
-                Storages.DATA.resolve(MapdbStorage.DIRECTORY),
-                Storages.LOG.resolve(MapdbStorage.DIRECTORY),
+                new MapdbArchive(
+                        calls,
+                        Storages.DATA.resolve(MapdbStorage.DIRECTORY),
+                        Storages.LOG.resolve(MapdbStorage.DIRECTORY)),
                 false,
                 options,
                 clock,
@@ -528,7 +531,7 @@ final class SegmentGrowthTest {
             storage.open();
             appendAndSync(storage, 17, LogRecovery.SCANNED_BYTES / 8);
         }
-        Path segment = root.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.LOG, 1));
+        Path segment = root.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(ZxidFiles.LOG, 1));
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
             file.seek(1_000);
             file.write(1);

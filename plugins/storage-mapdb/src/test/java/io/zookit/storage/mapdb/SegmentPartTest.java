@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;

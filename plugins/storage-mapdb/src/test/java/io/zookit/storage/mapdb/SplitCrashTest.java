@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tck.CrashContract;
 import org.junit.jupiter.api.Tag;

@@ -2,6 +2,8 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.RealDisk;
+import io.zookit.disk.internal.LogOptions;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tck.SimulatedDisk;
@@ -24,9 +26,7 @@ final class Storages {
 
     static MapdbStorage with(DiskCalls disk, LogOptions options) {
         return new MapdbStorage(
-                disk,
-                DATA.resolve(MapdbStorage.DIRECTORY),
-                LOG.resolve(MapdbStorage.DIRECTORY),
+                new MapdbArchive(disk, DATA.resolve(MapdbStorage.DIRECTORY), LOG.resolve(MapdbStorage.DIRECTORY)),
                 false,
                 options,
                 ServerClock.system(),
@@ -45,9 +45,7 @@ final class Storages {
         DiskCalls disk = new RealDisk(true);
         long segmentBytes = 64 * 1024;
         return new MapdbStorage(
-                disk,
-                directory,
-                directory,
+                new MapdbArchive(disk, directory, directory),
                 true,
                 new LogOptions(segmentBytes, segmentBytes, true, 10_000),
                 ServerClock.system(),
@@ -60,7 +58,7 @@ final class Storages {
         byte[] content = Arrays.copyOf(disk.content(file), bytes);
         try (DiskVolume volume = DiskVolume.open(disk, file, DiskCalls.Access.READ)) {
             SegmentHeader old = SegmentHeader.read(
-                    volume, FileNames.zxid(FileNames.LOG, file.getFileName().toString()));
+                    volume, FileNames.zxid(ZxidFiles.LOG, file.getFileName().toString()));
             new SegmentHeader(old.salt(), old.firstZxid(), old.previousZxid(), old.previousSegment(), bytes, 0)
                     .bytes()
                     .get(content, 0, SegmentHeader.BYTES);
@@ -70,10 +68,10 @@ final class Storages {
 
     /** The path of a log file on the simulated disk. */
     static Path logFile(long zxid) {
-        return LOG.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.LOG, zxid));
+        return LOG.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(ZxidFiles.LOG, zxid));
     }
 
     static Path snapshotFile(long zxid) {
-        return DATA.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.SNAPSHOT, zxid));
+        return DATA.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(ZxidFiles.SNAPSHOT, zxid));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -188,7 +189,7 @@ final class TableSnapshotTest extends SnapshotStoreContract {
             storage.open();
             write(storage.snapshots(), List.of(data));
         }
-        Path file = root.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.SNAPSHOT, 5));
+        Path file = root.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(ZxidFiles.SNAPSHOT, 5));
         ByteBuffer stream = ByteBuffer.allocate(Integer.BYTES + data.remaining());
         try (Volume volume = FileChannelVol.FACTORY.makeVolume(file.toString(), true)) {
             Map<Long, byte[]> table = SortedTableMap.open(volume, Serializer.LONG, Serializer.BYTE_ARRAY);

@@ -1,13 +1,10 @@
 package io.zookit.server.data;
 
+import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -130,16 +127,12 @@ public final class CreatedFiles {
 
     /** Returns the new paths, with each directory after its contents. */
     private List<Path> newPaths() {
-        List<Path> created = new ArrayList<>();
-        for (Root root : roots) {
-            for (Path each : root.all()) {
-                if (!existing.containsKey(each) && !created.contains(each)) {
-                    created.add(each);
-                }
-            }
-        }
-        Collections.sort(created, Collections.reverseOrder());
-        return created;
+        return roots.stream()
+                .flatMap(root -> root.all().stream())
+                .filter(path -> !existing.containsKey(path))
+                .distinct()
+                .sorted(Collections.reverseOrder())
+                .toList();
     }
 
     private static void remove(List<Path> paths) {
@@ -154,35 +147,21 @@ public final class CreatedFiles {
 
     private static List<Path> all(Path root, int depth) {
         List<Path> found = new ArrayList<>();
-        if (!Files.exists(root)) {
-            return found;
-        }
-        try {
-            Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), depth, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                    found.add(directory);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    found.add(file);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                /**
-                 * Tolerates unreadable paths, such as a volume's {@code lost+found}; a storage creates nothing there.
-                 */
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException notOurs) {
-                    found.add(file);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot list " + root, e);
+        if (Files.exists(root)) {
+            collect(root, depth, found);
         }
         return found;
+    }
+
+    /** Adds a path, and then what is below it. Follows symbolic links. */
+    private static void collect(Path path, int depth, List<Path> found) {
+        found.add(path);
+        try {
+            for (Path entry : depth > 0 ? Directories.list(path) : List.<Path>of()) {
+                collect(entry, depth - 1, found);
+            }
+        } catch (IOException notOurs) {
+            // A storage creates nothing in an unreadable directory, such as a volume's lost+found.
+        }
     }
 }

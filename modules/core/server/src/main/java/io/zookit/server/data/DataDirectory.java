@@ -253,9 +253,21 @@ public final class DataDirectory {
 
     // Opening
 
-    /** Loads the storage plugin without opening it. */
+    /** Loads the storage plugin for a tool, without opening it. */
     public Storage load() {
-        return Plugins.loadStorage(config, source, Surroundings.ofMachine("tool"));
+        return load(Surroundings.ofMachine("tool"));
+    }
+
+    /** Loads the storage plugin without opening it. */
+    public Storage load(Surroundings surroundings) {
+        return Plugins.loadStorage(config, source, surroundings);
+    }
+
+    /** Returns whether {@link OpenData.Access#UNLOCKED} changes nothing, and works beside a running server. */
+    public boolean hasReadOnlyView() {
+        try (Storage storage = withoutWrappers().load()) {
+            return storage.readOnlyView().isPresent();
+        }
     }
 
     /** Opens the data for a tool. The server opens its own storage, through a {@link DirectoryStorageLocation}. */

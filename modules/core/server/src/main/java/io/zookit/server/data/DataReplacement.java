@@ -2,6 +2,7 @@ package io.zookit.server.data;
 
 import io.zookit.config.Config;
 import io.zookit.config.keys.BasicKey;
+import io.zookit.integrity.IntegrityCheck;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
@@ -69,7 +70,7 @@ public final class DataReplacement {
             try {
                 write(staging, flattens ? MapdbLayout.FLAT : MapdbLayout.ofNewData(config), writer);
                 staged.giveToOwners();
-                List<Path> old = entriesToReplace();
+                List<Path> old = entriesToReplace(flattens);
                 new ReplacementJournal(command, aside.newName(nowMillis), writtenMillis(old), old, Map.of())
                         .write(config);
             } finally {
@@ -102,8 +103,7 @@ public final class DataReplacement {
             Directories.replaceFile(staging.config().dataDir(), StorageOwnership.FILE, Files.readString(record));
         }
         try (OpenData fresh = staging.open(OpenData.Access.WRITABLE)) {
-            if (fresh.storage().log().lastZxid() != 0
-                    || !fresh.storage().snapshots().zxids().isEmpty()) {
+            if (!IntegrityCheck.isEmpty(fresh.storage())) {
                 throw new StorageException(
                         fresh.storage().location() + " already contains data; nothing was changed", null);
             }
@@ -120,14 +120,16 @@ public final class DataReplacement {
     }
 
     /** Returns the old data and whatever else has the names of the new data, or fails if any of it cannot be moved. */
-    private List<Path> entriesToReplace() throws IOException {
+    private List<Path> entriesToReplace(boolean flattens) throws IOException {
         Set<Path> data = aside.paths();
         List<Path> entries = new ArrayList<>();
         for (Path root : roots) {
             for (Path path : Directories.list(root)) {
                 boolean isInTheWay = Files.exists(staged(path)) && !path.endsWith(StorageOwnership.FILE);
-                // An unused directory stays, because it may have the rollback marker.
-                if (isInTheWay ? FolderMoves.isUnused(path) && Files.isWritable(path) : !data.contains(path)) {
+                // An unused directory stays, because it may have the rollback marker. But even an empty mapdb-1 selects
+                // the layout.
+                boolean mayStay = Files.isWritable(path) && !(flattens && MapdbLayout.isIn(path));
+                if (isInTheWay ? mayStay && FolderMoves.isUnused(path) : !data.contains(path)) {
                     continue;
                 }
                 Optional<String> obstacle =

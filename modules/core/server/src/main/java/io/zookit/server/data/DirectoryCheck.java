@@ -68,11 +68,17 @@ final class DirectoryCheck {
                 throw refusal.apply(
                         found.marker().orElseThrow()
                                 + " was copied without the data of its server. Restore the whole dataDir and dataLogDir. To start without data, delete it.");
+            case PLACEHOLDER_ONLY ->
+                throw refusal.apply(foldersOf(selected)
+                        + " has a snapshot without data, and no transaction log. Restore the files log.* too, or correct dataLogDir."
+                        + " To start without data, delete snapshot.0000000000000000.");
             case OTHER_STORAGE ->
                 throw refusal.apply(hiddenData(facts.hiddenStorage().orElseThrow()));
             case SEVERAL_STORAGES -> throw refusal.apply(severalStorages());
             case LOG_LOST, LIVE, NEW, LEGACY_PAIR -> {
-                refuse(directory.lostApacheLog().map(this::lostApacheLog));
+                if (found.foldersOf(StoredData.FILES).stream().noneMatch(FolderContent::hasLog)) {
+                    refuse(directory.lostApacheLog().map(this::lostApacheLog));
+                }
                 refuse(writesAfterConversion());
                 yield state == DirectoryState.LEGACY_PAIR
                         ? compareZxids(mayBeRunning)

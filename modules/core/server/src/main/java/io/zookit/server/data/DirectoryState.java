@@ -21,6 +21,8 @@ public enum DirectoryState {
     SOURCE_SET_ASIDE,
     /** A {@code version-2} has been restored that held no data. */
     MARKER_ONLY,
+    /** Only the snapshots of {@code mapdb} have been restored, from before it took any. */
+    PLACEHOLDER_ONLY,
     /** The selected storage has recorded a log in a separate directory, which is not there. */
     LOG_LOST,
     /** Only the selected storage has data. */
@@ -58,6 +60,16 @@ public enum DirectoryState {
                     && found.withData().isEmpty()
                     && found.pluginOwner().isEmpty()
                     && found.pathsOf(StoredData.MAPDB).isEmpty();
+        }
+
+        /** The name of a log has a zxid above 0, and a server that has run here has left values. */
+        private boolean hasOnlyPlaceholder() {
+            List<FolderContent> folders = found.foldersOf(StoredData.MAPDB);
+            return folders.stream().noneMatch(folder -> folder.newestName() > 0)
+                    && folders.stream()
+                            .anyMatch(folder -> folder.hasData()
+                                    && !folder.hasValues()
+                                    && folder.path().endsWith(StoredData.APACHE_FOLDER));
         }
 
         private boolean isAlone() {
@@ -102,6 +114,7 @@ public enum DirectoryState {
                         && (found.recordedOwner().isEmpty() || facts.isGuardEmpty())
                         && found.others(selected).isEmpty()
                         && !found.isOutsideApacheFolder(selected);
+            case PLACEHOLDER_ONLY -> selected.equals(StoredData.MAPDB) && facts.isAlone() && facts.hasOnlyPlaceholder();
             case LOG_LOST -> facts.isAlone() && facts.isLogLost();
             case LIVE -> facts.isAlone() && facts.hasData();
             case NEW -> facts.isAlone();

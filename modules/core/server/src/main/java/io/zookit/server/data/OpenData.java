@@ -1,6 +1,7 @@
 package io.zookit.server.data;
 
 import io.zookit.integrity.InspectedData;
+import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
@@ -87,7 +88,7 @@ public final class OpenData implements AutoCloseable {
 
     /** If there is neither a log nor a snapshot, closes the storage and deletes what opening it has created. Returns whether it did. */
     public boolean discardIfEmpty() {
-        if (storage().log().lastZxid() != 0 || !storage().snapshots().zxids().isEmpty()) {
+        if (!IntegrityCheck.isEmpty(storage())) {
             return false;
         }
         // A server may be writing the files of another storage.

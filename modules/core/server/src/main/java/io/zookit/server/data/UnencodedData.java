@@ -84,7 +84,7 @@ public final class UnencodedData {
 
     private void readStorageNames(Config config) {
         try {
-            StorageOwnership ownership = StorageOwnership.read(config.dataDir(), config.dataLogDir());
+            StorageOwnership ownership = StorageOwnership.read(config);
             for (String storage : ownership.storages()) {
                 if (!isEncoded(storage)) {
                     unencodedNames.add(storage);
@@ -98,7 +98,10 @@ public final class UnencodedData {
 
     private void search(Path directory, int depth) {
         List<Path> entries = list(directory);
-        if (depth > 1 && entries.stream().anyMatch(entry -> StoredData.zxidOf(entry) >= 0) && holdsOnlyFiles(entries)) {
+        // A directory with subdirectories is not reported as a whole, because they may hold encoded data.
+        if (depth > 1
+                && entries.stream().anyMatch(entry -> StoredData.zxidOf(entry) >= 0)
+                && entries.stream().noneMatch(Files::isDirectory)) {
             found.add(directory);
             return;
         }
@@ -118,14 +121,6 @@ public final class UnencodedData {
                 search(entry, depth + 1);
             }
         }
-    }
-
-    /**
-     * Returns whether none of the entries is a directory. A directory with subdirectories is not reported as a whole, because they may hold encoded
-     * data.
-     */
-    private static boolean holdsOnlyFiles(List<Path> entries) {
-        return entries.stream().noneMatch(Files::isDirectory);
     }
 
     /** Recognizes a log or snapshot file, anything that a tool has set aside, and a known name with any extension. */

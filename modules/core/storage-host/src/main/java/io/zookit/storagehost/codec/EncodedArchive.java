@@ -24,7 +24,7 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
 
     @Override
     public Optional<StorageArchive.SegmentReader> read(StorageArchive.Segment segment) {
-        return stored.read(segment).map(reader -> new Records(reader, new EncodedLog.Reader(reader, coding)));
+        return stored.read(segment).map(reader -> new Records(reader, coding));
     }
 
     @Override
@@ -48,14 +48,13 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
     }
 
     /** Reports an intact record that cannot be decoded in {@link #record}, so that callers can continue after it. */
-    private static final class Records implements StorageArchive.SegmentReader {
+    private static final class Records extends EncodedLog.Reader implements StorageArchive.SegmentReader {
         private final StorageArchive.SegmentReader stored;
-        private final EncodedLog.Reader decoded;
         private @Nullable StorageException undecodable;
 
-        Records(StorageArchive.SegmentReader stored, EncodedLog.Reader decoded) {
+        Records(StorageArchive.SegmentReader stored, Coding coding) {
+            super(stored, coding);
             this.stored = stored;
-            this.decoded = decoded;
         }
 
         @Override
@@ -65,7 +64,7 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
                 return false;
             }
             try {
-                decoded.decode();
+                decode();
             } catch (CorruptStorageException corrupt) {
                 throw corrupt;
             } catch (StorageException failure) {
@@ -75,21 +74,11 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
         }
 
         @Override
-        public long zxid() {
-            return decoded.zxid();
-        }
-
-        @Override
         public ByteBuffer record() {
             if (undecodable != null) {
                 throw undecodable;
             }
-            return decoded.record();
-        }
-
-        @Override
-        public void close() {
-            decoded.close();
+            return super.record();
         }
 
         @Override

@@ -103,7 +103,7 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
     }
 
     /** Decodes each record when it is reached, so that {@link #next} reports corruption. */
-    static final class Reader implements LogReader {
+    static class Reader implements LogReader {
         private final LogReader stored;
         private final Coding coding;
         private ByteBuffer record = ByteBuffer.allocate(0);

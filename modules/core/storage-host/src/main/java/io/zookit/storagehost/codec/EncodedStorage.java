@@ -1,17 +1,15 @@
 package io.zookit.storagehost.codec;
 
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.spi.storage.FreeSpace;
+import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageCodec;
-import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A storage whose content passes through a {@link StorageCodec}. */
-public final class EncodedStorage implements Storage {
+public final class EncodedStorage implements ForwardingStorage {
     private static final Logger LOG = LoggerFactory.getLogger(EncodedStorage.class);
 
     private final Storage stored;
@@ -45,6 +43,11 @@ public final class EncodedStorage implements Storage {
         this.stored = stored;
         this.codecId = codecId;
         this.coding = new Coding(codec, stored::location);
+    }
+
+    @Override
+    public Storage wrapped() {
+        return stored;
     }
 
     private synchronized void openCodec() {
@@ -92,11 +95,6 @@ public final class EncodedStorage implements Storage {
     }
 
     @Override
-    public boolean syncsLog() {
-        return stored.syncsLog();
-    }
-
-    @Override
     public SnapshotStore snapshots() {
         return parts().snapshots();
     }
@@ -134,40 +132,5 @@ public final class EncodedStorage implements Storage {
     @Override
     public List<String> repairs() {
         return Stream.concat(stored.repairs().stream(), repairs.stream()).toList();
-    }
-
-    @Override
-    public String location() {
-        return stored.location();
-    }
-
-    @Override
-    public List<Path> paths() {
-        return stored.paths();
-    }
-
-    @Override
-    public long usableBytes() {
-        return stored.usableBytes();
-    }
-
-    @Override
-    public FreeSpace freeSpace() {
-        return stored.freeSpace();
-    }
-
-    @Override
-    public Optional<StorageInventory> inventory() {
-        return stored.inventory();
-    }
-
-    @Override
-    public void closesSoon() {
-        stored.closesSoon();
-    }
-
-    @Override
-    public void close() {
-        stored.close();
     }
 }

@@ -1,6 +1,5 @@
 package io.zookit.storagehost.framed;
 
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
@@ -10,27 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The archive and the inventory of a {@link FramedStorage}. Thread-safe. */
-final class FramedArchive implements StorageArchive, StorageInventory {
-    private final Blobs log;
-    private final LogIndex index;
-    private final FramedSnapshots snapshots;
-    private final ValueStore values;
-
-    FramedArchive(Blobs log, LogIndex index, FramedSnapshots snapshots, ValueStore values) {
-        this.log = log;
-        this.index = index;
-        this.snapshots = snapshots;
-        this.values = values;
-    }
-
-    @Override
-    public SnapshotStore snapshots() {
-        return snapshots;
-    }
+record FramedArchive(Blobs log, LogIndex index, FramedSnapshots snapshots, ValueStore valueStore)
+        implements StorageArchive, StorageInventory {
 
     @Override
     public Optional<ValueStore> values() {
-        return Optional.of(values);
+        return Optional.of(valueStore);
     }
 
     @Override

@@ -19,12 +19,7 @@ final class GuardedSnapshotWriter implements SnapshotWriter {
 
     @Override
     public void session(long id, int timeoutMillis) {
-        ClassLoader before = guard.enter();
-        try {
-            given.session(id, timeoutMillis);
-        } finally {
-            guard.leave(before);
-        }
+        guard.run(() -> given.session(id, timeoutMillis));
     }
 
     @Override

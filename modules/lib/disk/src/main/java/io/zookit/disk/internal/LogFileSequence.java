@@ -1,14 +1,11 @@
 package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
-import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param files supplies the current files, oldest first
  * @param whenPurged called with a file that another process has purged
  */
-public record LogFileSequence<F extends LogFiles.Metadata>(
+public record LogFileSequence<F extends LogOnDisk.Metadata>(
         DiskCalls disk, Supplier<List<F>> files, Consumer<F> whenPurged) {
     /**
      * Returns the file at which a read of the records after a zxid starts.
@@ -66,16 +63,19 @@ public record LogFileSequence<F extends LogFiles.Metadata>(
 
     /** Finds the end of a purge at once, so that a reader does not list the directory for each purged file. */
     private F newestPurged(List<F> all, F missing) {
-        Path directory = missing.path().resolveSibling("");
-        try {
-            Set<String> names = new HashSet<>(disk.list(directory));
-            return all.subList(0, all.size() - 1).stream()
-                    .takeWhile(file -> file == missing
-                            || !names.contains(String.valueOf(file.path().getFileName())))
-                    .reduce(missing, (older, newer) -> newer);
-        } catch (IOException e) {
-            throw DiskFailure.ofRead("list", directory, e);
+        Set<String> names = new HashSet<>(ZxidFiles.names(disk, missing.path().resolveSibling("")));
+        return all.subList(0, all.size() - 1).stream()
+                .takeWhile(file -> file == missing
+                        || !names.contains(String.valueOf(file.path().getFileName())))
+                .reduce(missing, (older, newer) -> newer);
+    }
+
+    /** Returns a reader's cursor, which is null unless the reader is at a record. */
+    public static <C> C requireRecord(@Nullable C cursor) {
+        if (cursor == null) {
+            throw new IllegalStateException("no current record: next() must return true first");
         }
+        return cursor;
     }
 
     /** Returns the failure of a read whose next records have left the log. */

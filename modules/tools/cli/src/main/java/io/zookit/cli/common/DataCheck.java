@@ -41,8 +41,7 @@ public final class DataCheck implements AutoCloseable {
         if (repair.isPresent()) {
             return List.of(Problem.warning(repair.get()));
         }
-        if (!place.directory().hasFolder()
-                || place.directory().withoutWrappers().load().readOnlyView().isEmpty()) {
+        if (!place.directory().hasFolder() || !place.directory().hasReadOnlyView()) {
             return List.of();
         }
         List<Problem> result = read(place);
@@ -53,13 +52,8 @@ public final class DataCheck implements AutoCloseable {
     }
 
     private static List<Problem> read(DataLocation place) {
-        try (DataCheck data = new DataCheck(place.directory())) {
-            data.readState();
-            return data.found.stream()
-                    .map(damage -> data.stopsStartup(damage)
-                            ? Problem.error(data.advice(damage))
-                            : Problem.warning(data.advice(damage)))
-                    .toList();
+        try (DataCheck check = new DataCheck(place.directory())) {
+            return check.startupProblems();
         } catch (StorageException unreadable) {
             return List.of(Problem.error(String.valueOf(unreadable.getMessage())));
         }
@@ -73,13 +67,6 @@ public final class DataCheck implements AutoCloseable {
     /** Returns whether there is no data, and no sign that there has been any. */
     public boolean isEmpty() {
         return found.isEmpty() && data.isEmpty();
-    }
-
-    /** Reads the files that a restart needs, without building a tree, and adds any damage to the {@link #findings}. */
-    public void readState() {
-        if (!hasLostState()) {
-            found.addAll(new IntegrityCheck(data.requireStorage(), options).state(() -> {}));
-        }
     }
 
     /** Recovers the state as a server would. If that fails, adds the damage to the {@link #findings}. */
@@ -100,8 +87,16 @@ public final class DataCheck implements AutoCloseable {
         return found.stream().anyMatch(damage -> damage.cost() == Damage.Cost.STATE);
     }
 
-    public boolean stopsStartup(Damage damage) {
-        return damage.cost() == Damage.Cost.STATE && !options.hasPeers(data.values());
+    /** Reads the files that a restart needs, without building a tree. A member with peers starts despite any damage. */
+    private List<Problem> startupProblems() {
+        if (!hasLostState()) {
+            found.addAll(new IntegrityCheck(data.requireStorage(), options).state(() -> {}));
+        }
+        return found.stream()
+                .map(damage -> damage.cost() == Damage.Cost.STATE && !options.hasPeers(data.values())
+                        ? Problem.error(advice(damage))
+                        : Problem.warning(advice(damage)))
+                .toList();
     }
 
     /** Returns the damage, its cost and any remedy. */

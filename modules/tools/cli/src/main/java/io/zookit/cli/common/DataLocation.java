@@ -18,6 +18,7 @@ import io.zookit.storagehost.LostLog;
 import io.zookit.storagehost.ReplacementJournal;
 import io.zookit.storagehost.StorageResolver;
 import io.zookit.storagehost.StoredData;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -112,13 +113,9 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
         }
     }
 
+    /** Uses no {@link Path}, because {@code STORAGE:DATADIR} is not a valid one on Windows. */
     private static boolean isDirectory(String text) {
-        try {
-            return Files.isDirectory(Path.of(text));
-        } catch (InvalidPathException noPath) {
-            // On Windows, STORAGE:DATADIR is not a valid path.
-            return false;
-        }
+        return new File(text).isDirectory();
     }
 
     /** Prepends the storage id if the text consists only of directories. */
@@ -166,9 +163,8 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
         return opened;
     }
 
-    /** Like {@link #read}, but fails if the log lacks a write that was durable, as the startup would. */
-    public OpenData readComplete() {
-        OpenData opened = read();
+    /** Returns the open data, or closes it and fails if the log lacks a write that was durable, as the startup would. */
+    public OpenData requireComplete(OpenData opened) {
         try {
             Storage storage = opened.storage();
             Optional<Damage> shortened = new IntegrityCheck(storage, IntegritySettings.of(config()))
@@ -184,10 +180,10 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
         }
     }
 
-    /** Like {@link #readComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
+    /** Like {@link #read} and {@link #requireComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
     public OpenData open() {
         requireStopped();
-        readComplete().close();
+        requireComplete(read()).close();
         return directory.open(OpenData.Access.WRITABLE);
     }
 

@@ -58,8 +58,8 @@ public final class RecoveredState {
                 ServerClock.system(),
                 new RecoveryProgress(),
                 new NamedThreads("tool", "recovery"),
-                loaded -> new Sessions(new TreeMap<>()),
-                findings);
+                loaded -> new Sessions(new TreeMap<>()));
+        recovery.reportTo(findings);
         recovered = step.apply(recovery);
         tree = recovered.tree();
         sessions = recovered.sessions().timeouts();
@@ -124,7 +124,7 @@ public final class RecoveredState {
         // The salt of this tree is not secret, so a server must not adopt it.
         BlockEncoder blocks = writer.acceptsBlocks() ? new BlockEncoder(0, writer::block) : null;
         BlockContent target = blocks == null ? writer::node : blocks;
-        SnapshotWalk walk = tree.startWalk(NodeCapture.into(new BlockContent() {
+        forEachZnode(new BlockContent() {
             @Override
             public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
                 target.node(path, data, acl, stats == null ? stat : stats.apply(path, stat));
@@ -142,15 +142,20 @@ public final class RecoveredState {
                     progress.one();
                 }
             }
-        }));
-        boolean complete = false;
-        while (!complete) {
-            complete = walk.step(NODES_PER_STEP);
-        }
+        });
         if (blocks != null) {
             blocks.flush();
         }
         writer.end(withDigest ? tree.digest() : null);
+    }
+
+    /** Passes on all znodes, with parents before their children. */
+    public void forEachZnode(BlockContent target) {
+        SnapshotWalk walk = tree.startWalk(NodeCapture.into(target));
+        boolean complete = false;
+        while (!complete) {
+            complete = walk.step(NODES_PER_STEP);
+        }
     }
 
     /** Ends all sessions and deletes their ephemeral znodes, as if in one transaction. */

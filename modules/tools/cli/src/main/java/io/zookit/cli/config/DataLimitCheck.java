@@ -86,7 +86,7 @@ final class DataLimitCheck {
     }
 
     private static RecoveredState load(DataLocation place) {
-        if (place.directory().withoutWrappers().load().readOnlyView().isEmpty()) {
+        if (!place.directory().hasReadOnlyView()) {
             return StorageCopy.read(place, false, RecoveredState::of);
         }
         try (OpenData data = place.directory().open(OpenData.Access.UNLOCKED)) {

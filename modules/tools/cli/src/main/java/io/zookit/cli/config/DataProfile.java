@@ -10,9 +10,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.HeapLayout;
-import io.zookit.tree.NodeCapture;
 import io.zookit.tree.QuotaValues;
-import io.zookit.tree.SnapshotWalk;
 import io.zookit.wire.BlockContent;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The properties of stored data that matter for a migration: its sizes, its ACL schemes and its special znodes. */
 final class DataProfile implements BlockContent {
-    private static final int NODES_PER_STEP = 10_000;
 
     /** The first znode with each ACL scheme, including znodes that only the log still contains. */
     final SortedMap<String, String> schemes = new TreeMap<>();
@@ -52,11 +49,7 @@ final class DataProfile implements BlockContent {
                 .mapToInt(id -> tree.ephemerals(id).size())
                 .max()
                 .orElse(0);
-        SnapshotWalk walk = tree.startWalk(NodeCapture.into(this));
-        boolean complete = false;
-        while (!complete) {
-            complete = walk.step(NODES_PER_STEP);
-        }
+        state.forEachZnode(this);
         try (LogReader log = storage.log().read(0)) {
             while (log.next() && log.zxid() <= zxid) {
                 add(Recovery.decode(storage, log.zxid(), log.record()).txn());

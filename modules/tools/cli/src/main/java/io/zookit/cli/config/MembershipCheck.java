@@ -1,14 +1,15 @@
 package io.zookit.cli.config;
 
 import io.zookit.cli.common.ConfiguredLines;
-import io.zookit.cli.common.DataCheck;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.health.WaitMessage;
+import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.StoredValues;
+import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.Fork;
@@ -67,9 +68,8 @@ final class MembershipCheck {
         if (unopened.readOnlyView().isEmpty()) {
             return Optional.empty();
         }
-        try (DataCheck data = new DataCheck(place.directory())) {
-            return data.storage().map(view -> view.snapshots().zxids().stream()
-                    .reduce(view.log().lastZxid(), Math::max));
+        try (OpenData data = place.directory().open(OpenData.Access.UNLOCKED)) {
+            return data.inspected().storage().map(IntegrityCheck::lastZxid);
         }
     }
 

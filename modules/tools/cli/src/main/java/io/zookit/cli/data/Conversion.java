@@ -46,24 +46,9 @@ import java.util.UUID;
  * The source tree and the copied tree are never in memory together, so the conversion needs no more
  * heap than the server.
  */
-final class Conversion {
+record Conversion(DataLocation origin, DataLocation target, boolean setAside, boolean flattens, PrintWriter out) {
     /** A log may keep appended records in memory until they are synced. */
     private static final int SYNC_BYTES = 4 << 20;
-
-    private final DataLocation origin;
-    private final DataLocation target;
-    private final boolean setAside;
-    private final boolean flattens;
-    private final PrintWriter out;
-
-    Conversion(DataLocation origin, DataLocation target, boolean setAside, boolean flattens, PrintWriter out) {
-
-        this.origin = origin;
-        this.target = target;
-        this.setAside = setAside;
-        this.flattens = flattens;
-        this.out = out;
-    }
 
     /** The values by which the source and the copy are compared. */
     record StateSummary(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
@@ -115,7 +100,10 @@ final class Conversion {
             origin.requireStopped();
         }
         ConversionTarget targetCheck = new ConversionTarget(origin, target, setAside, flattens);
-        try (OpenData source = origin.readComplete()) {
+        // A member without transactions still has its epochs.
+        boolean mayBeEmpty = flattens && origin.directory().hasFolder();
+        try (OpenData source =
+                origin.requireComplete(mayBeEmpty ? origin.directory().open(OpenData.Access.INTACT) : origin.read())) {
             Console.printRepairs(source, out);
             requireLog();
             targetCheck.requireReplaceable(source.storage());

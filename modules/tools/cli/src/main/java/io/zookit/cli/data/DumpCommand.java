@@ -9,6 +9,7 @@ import io.zookit.model.Escapes;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.snapshotting.Recovery;
 import io.zookit.spi.storage.LogReader;
@@ -101,15 +102,10 @@ public final class DumpCommand extends DataCommand {
         }
         if (txn instanceof Txn.CloseSession close) {
             List<String> paths = close.paths();
-            return paths != null && paths.stream().anyMatch(each -> isAtOrBelow(each, wanted));
+            return paths != null && paths.stream().anyMatch(each -> ZnodePath.isWithin(each, wanted));
         }
         String touched = TxnText.pathOf(txn);
-        return touched != null && isAtOrBelow(touched, wanted);
-    }
-
-    private static boolean isAtOrBelow(String each, String wanted) {
-        return each.startsWith(wanted)
-                && (each.length() == wanted.length() || wanted.endsWith("/") || each.charAt(wanted.length()) == '/');
+        return touched != null && ZnodePath.isWithin(touched, wanted);
     }
 
     private void dumpSnapshot(Storage storage, String which, PrintWriter out) {
@@ -138,38 +134,16 @@ public final class DumpCommand extends DataCommand {
 
         @Override
         public void node(String each, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            if ((path != null && !isAtOrBelow(each, path)) || (session != null && session != stat.ephemeralOwner())) {
+            if ((path != null && !ZnodePath.isWithin(each, path))
+                    || (session != null && session != stat.ephemeralOwner())) {
                 return;
             }
-            StringBuilder line = new StringBuilder(each)
-                    .append(" czxid ")
-                    .append(Zxid.text(stat.czxid()))
-                    .append(" mzxid ")
-                    .append(Zxid.text(stat.mzxid()))
-                    .append(" pzxid ")
-                    .append(Zxid.text(stat.pzxid()))
-                    .append(" ctime ")
-                    .append(Instant.ofEpochMilli(stat.ctime()))
-                    .append(" mtime ")
-                    .append(Instant.ofEpochMilli(stat.mtime()))
-                    .append(" version ")
-                    .append(stat.version())
-                    .append(" cversion ")
-                    .append(stat.cversion())
-                    .append(" aversion ")
-                    .append(stat.aversion())
-                    .append(" owner 0x")
-                    .append(Long.toHexString(stat.ephemeralOwner()))
-                    .append(" acl ")
-                    .append(TxnText.aclText(acl))
-                    .append(" data ")
-                    .append(data == null ? "none" : data.remaining() + " bytes");
-            if (withData && data != null) {
-                byte[] bytes = new byte[data.remaining()];
-                data.duplicate().get(bytes);
-                line.append(' ').append(TxnText.hex(bytes));
-            }
-            out.println(Escapes.controls(line.toString()));
+            String line = each + " czxid " + Zxid.text(stat.czxid()) + " mzxid " + Zxid.text(stat.mzxid()) + " pzxid "
+                    + Zxid.text(stat.pzxid())
+                    + " ctime " + Instant.ofEpochMilli(stat.ctime()) + " mtime " + Instant.ofEpochMilli(stat.mtime())
+                    + " version " + stat.version() + " cversion " + stat.cversion() + " aversion " + stat.aversion()
+                    + " owner 0x" + Long.toHexString(stat.ephemeralOwner()) + " acl " + TxnText.aclText(acl);
+            out.println(Escapes.controls(line + new TxnText(withData).dataText(data)));
         }
 
         @Override

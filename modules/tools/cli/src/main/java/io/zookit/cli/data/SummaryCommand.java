@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
                 + " child lists.",
         mixinStandardHelpOptions = true)
 public final class SummaryCommand extends DataCommand {
-    private static final int NODES_PER_STEP = 10_000;
 
     @Option(
             names = "--top",
@@ -52,19 +51,15 @@ public final class SummaryCommand extends DataCommand {
     }
 
     private void walk(RecoveredState state) {
-        var walk = state.tree().startWalk((linked, content, dataOffset, dataLength, acl, stat) -> {
-            String path = linked.toString();
-            dataBytes += Math.max(0, dataLength);
-            keep(byData, path, Math.max(0, dataLength));
+        state.forEachZnode((path, data, acl, stat) -> {
+            int length = data == null ? 0 : data.remaining();
+            dataBytes += length;
+            keep(byData, path, length);
             if (!EphemeralOwner.isSession(stat.ephemeralOwner())) {
                 var node = state.tree().find(path);
                 keep(byChildren, path, node == null ? 0 : node.childCount());
             }
         });
-        boolean complete = false;
-        while (!complete) {
-            complete = walk.step(NODES_PER_STEP);
-        }
     }
 
     private void keep(List<Sized> largest, String path, long size) {
@@ -81,25 +76,21 @@ public final class SummaryCommand extends DataCommand {
 
     private void print(RecoveredState state, int snapshots, PrintWriter out) {
         var tree = state.tree();
-        line(out, "last zxid", Zxid.text(state.zxid()));
-        line(out, "snapshots", Integer.toString(snapshots));
-        line(out, "transactions after the newest", Long.toString(state.replayed()));
-        line(out, "sessions", Integer.toString(state.sessions().size()));
-        line(out, "znodes", Integer.toString(tree.nodeCount()));
-        line(out, "  ephemeral", Integer.toString(tree.ephemeralCount()));
-        line(out, "  containers", Integer.toString(tree.containers().size()));
-        line(out, "  with a time to live", Integer.toString(tree.ttlZnodes().size()));
-        line(out, "bytes of data", Long.toString(dataBytes));
-        line(out, "bytes of data and paths", Long.toString(tree.approximateDataBytes()));
-        line(out, "access lists", Integer.toString(tree.aclCount()));
-        line(out, "digest", Long.toString(tree.digest()));
+        out.println("last zxid: " + Zxid.text(state.zxid()));
+        out.println("snapshots: " + snapshots);
+        out.println("transactions after the newest: " + state.replayed());
+        out.println("sessions: " + state.sessions().size());
+        out.println("znodes: " + tree.nodeCount());
+        out.println("  ephemeral: " + tree.ephemeralCount());
+        out.println("  containers: " + tree.containers().size());
+        out.println("  with a time to live: " + tree.ttlZnodes().size());
+        out.println("bytes of data: " + dataBytes);
+        out.println("bytes of data and paths: " + tree.approximateDataBytes());
+        out.println("access lists: " + tree.aclCount());
+        out.println("digest: " + tree.digest());
         out.println("most children:");
         byChildren.forEach(each -> out.println("  " + each.size() + " " + each.path()));
         out.println("most data, in bytes:");
         byData.forEach(each -> out.println("  " + each.size() + " " + each.path()));
-    }
-
-    private static void line(PrintWriter out, String name, String value) {
-        out.println(name + ": " + value);
     }
 }

@@ -4,6 +4,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.wire.LoggedTxn;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,14 +51,17 @@ record TxnText(boolean withData) {
     }
 
     private String dataText(byte @Nullable [] data) {
+        return dataText(data == null ? null : ByteBuffer.wrap(data));
+    }
+
+    String dataText(@Nullable ByteBuffer data) {
         if (data == null) {
             return " data none";
         }
-        return " data " + data.length + " bytes" + (withData ? " " + hex(data) : "");
-    }
-
-    static String hex(byte[] bytes) {
-        return HexFormat.of().formatHex(bytes);
+        byte[] shown = new byte[withData ? data.remaining() : 0];
+        data.duplicate().get(shown);
+        return " data " + data.remaining() + " bytes"
+                + (withData ? " " + HexFormat.of().formatHex(shown) : "");
     }
 
     /** Returns the path of a transaction that affects a single znode, otherwise {@code null}. */

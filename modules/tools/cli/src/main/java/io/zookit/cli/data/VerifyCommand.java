@@ -76,7 +76,11 @@ public final class VerifyCommand extends ToolCommand {
             UnencodedData.warnings(data.config()).forEach(warning -> out().println("note: " + warning));
             check.findings().forEach(damage -> out().println(
                             (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
-            Optional<String> lostLog = data.directory().lostApacheLog();
+            boolean hasLog = check.storage()
+                    .filter(storage -> storage.log().lastZxid() != 0)
+                    .isPresent();
+            Optional<String> lostLog =
+                    hasLog ? Optional.empty() : data.directory().lostApacheLog();
             lostLog.ifPresent(finding -> out().println("state: INVALID: " + finding + "."));
             boolean valid = lostLog.isEmpty() && !check.hasLostState() && report(state.orElseThrow());
             return valid && check.findings().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * checksum, so that such entries can be inspected and repaired.
  */
 final class ApacheLog implements AutoCloseable {
-    /** The file header. The {@code dbid} is 0 or, in a file written by Zookit, records how far the file was synced. */
-    record Header(int magic, int version, long dbid) {}
 
     /**
      * One raw entry.
@@ -73,7 +71,7 @@ final class ApacheLog implements AutoCloseable {
 
     private final Path path;
     private final DataInputStream in;
-    private final Header header;
+    private final ByteBuffer header = ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES);
     private long left;
 
     ApacheLog(Path path) throws IOException {
@@ -81,7 +79,7 @@ final class ApacheLog implements AutoCloseable {
         left = Files.size(path);
         in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES));
         try {
-            header = new Header(in.readInt(), in.readInt(), in.readLong());
+            in.readFully(header.array());
         } catch (IOException failure) {
             in.close();
             if (failure instanceof EOFException) {
@@ -92,16 +90,14 @@ final class ApacheLog implements AutoCloseable {
         left -= headerBytes().length;
     }
 
-    Header header() {
-        return header;
+    byte[] headerBytes() {
+        return header.array();
     }
 
-    byte[] headerBytes() {
-        return ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
-                .putInt(header.magic())
-                .putInt(header.version())
-                .putLong(header.dbid())
-                .array();
+    /** Describes the header. The {@code dbid} is 0 or, in a file written by Zookit, records how far the file was synced. */
+    String headerText() {
+        return "ZooKeeper Transactional Log File with dbid " + header.getLong(2 * Integer.BYTES)
+                + " txnlog format version " + header.getInt(Integer.BYTES);
     }
 
     /**

@@ -92,9 +92,7 @@ public final class LogFileCommand extends ToolCommand {
                 return dumpOtherFormat(file, out);
             }
             try (ApacheLog log = new ApacheLog(path)) {
-                out.println("ZooKeeper Transactional Log File with dbid "
-                        + log.header().dbid() + " txnlog format version "
-                        + log.header().version());
+                out.println(log.headerText());
                 if (chop && zxid != null) {
                     return chop(log, parseZxid(zxid), out);
                 }

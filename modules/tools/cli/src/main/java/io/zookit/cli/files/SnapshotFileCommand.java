@@ -93,31 +93,23 @@ public final class SnapshotFileCommand extends ToolCommand {
     }
 
     private void print(Znode znode, PrintWriter out) {
-        line(out, "cZxid", hex(znode.czxid()));
-        line(out, "ctime", time(znode.ctime()));
-        line(out, "mZxid", hex(znode.mzxid()));
-        line(out, "mtime", time(znode.mtime()));
-        line(out, "pZxid", hex(znode.pzxid()));
-        line(out, "cversion", Integer.toString(znode.cversion()));
-        line(out, "dataVersion", Integer.toString(znode.version()));
-        line(out, "aclVersion", Integer.toString(znode.aversion()));
-        line(out, "ephemeralOwner", hex(znode.ephemeralOwner()));
+        out.println("  cZxid = " + hex(znode.czxid()));
+        out.println("  ctime = " + time(znode.ctime()));
+        out.println("  mZxid = " + hex(znode.mzxid()));
+        out.println("  mtime = " + time(znode.mtime()));
+        out.println("  pZxid = " + hex(znode.pzxid()));
+        out.println("  cversion = " + znode.cversion());
+        out.println("  dataVersion = " + znode.version());
+        out.println("  aclVersion = " + znode.aversion());
+        out.println("  ephemeralOwner = " + hex(znode.ephemeralOwner()));
         int length = Math.max(0, znode.dataLength());
         if (withData) {
             ByteBuffer data = ByteBuffer.wrap(znode.content(), length == 0 ? 0 : znode.dataOffset(), length);
-            line(
-                    out,
-                    "data",
-                    StandardCharsets.US_ASCII
-                            .decode(Base64.getEncoder().encode(data))
-                            .toString());
+            out.println("  data = "
+                    + StandardCharsets.US_ASCII.decode(Base64.getEncoder().encode(data)));
         } else {
-            line(out, "dataLength", Integer.toString(length));
+            out.println("  dataLength = " + length);
         }
-    }
-
-    private static void line(PrintWriter out, String name, String value) {
-        out.println("  " + name + " = " + value);
     }
 
     private static String time(long millis) {

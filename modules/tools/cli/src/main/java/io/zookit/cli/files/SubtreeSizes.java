@@ -22,16 +22,22 @@ final class SubtreeSizes {
     /** The totals of one subtree. */
     static final class Sum {
         private final int depth;
-        private final long ownBytes;
-        private final Map<String, Sum> children;
+        private long ownBytes;
+        private Map<String, Sum> children = Map.of();
         private long bytes;
         private int descendants;
 
-        private Sum(int depth, Znode znode) {
+        private Sum(int depth) {
             this.depth = depth;
-            this.ownBytes = Math.max(0, znode.dataLength());
-            this.children = znode.childCount() == 0 ? Map.of() : new TreeMap<>();
+        }
+
+        private void load(Znode znode) {
+            ownBytes = Math.max(0, znode.dataLength());
             bytes = ownBytes;
+            if (znode.childCount() > 0) {
+                children = new TreeMap<>();
+                znode.childNames().forEach(name -> children.put(name, new Sum(depth + 1)));
+            }
         }
 
         /** Returns 0 for the root, 1 for its children, and so on. */
@@ -65,7 +71,7 @@ final class SubtreeSizes {
 
     private final String start;
     private final Sum top;
-    private final List<Integer> countByLevel = new ArrayList<>(List.of(1));
+    private final List<Integer> countByLevel = new ArrayList<>();
 
     SubtreeSizes(DataTree tree) {
         this(tree, ZnodePath.ROOT);
@@ -77,33 +83,21 @@ final class SubtreeSizes {
      * @throws ToolException if it does not exist
      */
     SubtreeSizes(DataTree tree, String start) {
-        Znode first = tree.find(start);
-        if (first == null) {
+        if (tree.find(start) == null) {
             throw new ToolException("There is no znode " + start, ExitCodes.FINDINGS);
         }
         this.start = start;
-        this.top = new Sum(depthOf(start), first);
-        StringBuilder path = new StringBuilder(start.equals(ZnodePath.ROOT) ? "" : start);
-        Deque<Level> levels = new ArrayDeque<>();
-        levels.push(new Level(top, path.length(), first.childNames().iterator()));
-        while (!levels.isEmpty()) {
-            Level level = levels.element();
-            if (level.names().hasNext()) {
-                String name = level.names().next();
-                path.setLength(level.pathLength());
-                Znode znode = Objects.requireNonNull(
-                        tree.find(path.append('/').append(name).toString()), "a listed child exists");
-                Sum sum = new Sum(level.sum().depth + 1, znode);
-                level.sum().children.put(name, sum);
-                count(levels.size());
-                levels.push(new Level(sum, path.length(), znode.childNames().iterator()));
-            } else {
-                levels.pop();
-                if (!levels.isEmpty()) {
-                    Sum parent = levels.element().sum();
-                    parent.bytes += level.sum().bytes;
-                    parent.descendants += level.sum().descendants + 1;
-                }
+        this.top = new Sum(depthOf(start));
+        Deque<Sum> childrenFirst = new ArrayDeque<>();
+        forEach((path, sum) -> {
+            sum.load(Objects.requireNonNull(tree.find(path), "a listed child exists"));
+            count(sum.depth - top.depth);
+            childrenFirst.push(sum);
+        });
+        for (Sum sum : childrenFirst) {
+            for (Sum child : sum.children.values()) {
+                sum.bytes += child.bytes;
+                sum.descendants += child.descendants + 1;
             }
         }
     }

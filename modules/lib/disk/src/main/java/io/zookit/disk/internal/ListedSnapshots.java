@@ -3,7 +3,7 @@ package io.zookit.disk.internal;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
-import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.disk.SnapshotsOnDisk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -11,35 +11,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the snapshot files of a directory. Thread-safe.
+ * A store with one file for each snapshot, named after its zxid. Thread-safe.
  *
  * <p>A listing of more than {@linkplain OldFiles#FEW a few} snapshots is reused while its oldest and newest file exist. That
  * reveals a purge by another process, and only the owner of this object adds snapshots.
  */
-public final class SnapshotListing {
-    /** The name of a snapshot file, and the zxid in it. */
-    public record Name(String text, long zxid) {}
+public abstract class ListedSnapshots extends SnapshotsOnDisk {
 
-    private final DiskCalls disk;
-    private final Path directory;
-    private final Consumer<ObjLongConsumer<String>> lister;
+    protected final DiskCalls disk;
+    protected final Path directory;
+    protected final ZxidFiles files;
     private final NavigableMap<Long, List<String>> names = new TreeMap<>();
     private @Nullable List<Long> newestFirst;
-    private @Nullable Name expected;
+    private ZxidFiles.@Nullable Name expected;
 
-    /** @param lister lists the directory, and passes the name and zxid of each snapshot file to its argument */
-    public SnapshotListing(DiskCalls disk, Path directory, Consumer<ObjLongConsumer<String>> lister) {
-        this.disk = disk;
-        this.directory = directory;
-        this.lister = lister;
+    protected ListedSnapshots(ZxidFiles files) {
+        this.disk = files.disk();
+        this.directory = files.directory();
+        this.files = files;
     }
 
-    /** Returns the zxids, newest first. */
+    @Override
     public synchronized List<Long> zxids() {
         if (names.size() > OldFiles.FEW
                 && !(exists(names.firstEntry().getValue().get(0))
@@ -54,7 +49,7 @@ public final class SnapshotListing {
     }
 
     /** Returns the files of a snapshot, sorted by name. Another process may have deleted them. */
-    public synchronized List<Path> paths(long zxid) {
+    protected synchronized List<Path> paths(long zxid) {
         if (!names.containsKey(zxid)) {
             refresh();
         }
@@ -65,7 +60,7 @@ public final class SnapshotListing {
     }
 
     /** Announces a file that is about to be written. */
-    public synchronized void expect(Name file) {
+    protected synchronized void expect(ZxidFiles.Name file) {
         addExpected();
         expected = file;
     }
@@ -75,15 +70,15 @@ public final class SnapshotListing {
         if (names.size() <= OldFiles.FEW) {
             names.clear();
             newestFirst = null;
-            lister.accept((name, zxid) ->
-                    names.computeIfAbsent(zxid, unused -> new ArrayList<>(1)).add(name));
+            files.forEach(ZxidFiles.SNAPSHOT, (name, zxid) -> names.computeIfAbsent(zxid, unused -> new ArrayList<>(1))
+                    .add(name));
         }
         addExpected();
     }
 
     /** Adds the announced file to a reused listing, once that file exists. */
     private void addExpected() {
-        Name file = expected;
+        ZxidFiles.Name file = expected;
         if (file != null && names.size() > OldFiles.FEW && exists(file.text())) {
             names.putIfAbsent(file.zxid(), List.of(file.text()));
             newestFirst = null;
@@ -98,27 +93,26 @@ public final class SnapshotListing {
         } catch (NoSuchFileException missing) {
             return false;
         } catch (IOException unreadable) {
-            List<String> listed = new ArrayList<>();
-            lister.accept((other, zxid) -> listed.add(other));
-            return listed.contains(name);
+            return ZxidFiles.names(disk, directory).contains(name);
         }
     }
 
-    /** See {@link SnapshotStore#completedMillis}. */
+    @Override
     public long completedMillis(long zxid) {
-        List<Path> files = paths(zxid);
+        List<Path> found = paths(zxid);
         try {
-            return files.isEmpty() ? -1 : disk.writtenMillis(files.get(0));
+            return found.isEmpty() ? -1 : disk.writtenMillis(found.get(0));
         } catch (NoSuchFileException deleted) {
             forget(zxid);
             return -1;
         } catch (IOException e) {
-            throw DiskFailure.ofRead("read", files.get(0), e);
+            throw DiskFailure.ofRead("read", found.get(0), e);
         }
     }
 
     /** Deletes the files of a snapshot. That is durable unless it belongs to {@linkplain PurgedFiles#deleteOld a large backlog}. */
-    public void delete(long zxid) {
+    @Override
+    protected void deleteFiles(long zxid) {
         paths(zxid).forEach(file -> PurgedFiles.deleteOld(disk, file, countNewer(zxid)));
         forget(zxid);
     }
