@@ -32,6 +32,12 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
      */
     public static final int BLOCK_TRANSFER = 1 << 28;
 
+    /**
+     * A flag in the protocol version, together with {@link #SUPERVISION}: the follower accepts an ACK from its leader, and commits what
+     * both have logged.
+     */
+    public static final int LEADER_ACKS = 1 << 27;
+
     private static final int ID_BYTES = 8;
     private static final int VERSION_BYTES = 12;
     private static final int COMPLETE_BYTES = 20;
@@ -70,6 +76,11 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
     /** Returns whether the learner has set {@link #BLOCK_TRANSFER}. */
     public boolean supportsBlockTransfer() {
         return (protocolVersion & BLOCK_TRANSFER) != 0;
+    }
+
+    /** Returns whether the learner has set {@link #LEADER_ACKS}. */
+    public boolean acceptsLeaderAcks() {
+        return (protocolVersion & LEADER_ACKS) != 0;
     }
 
     void write(JuteWriter writer) {

@@ -87,17 +87,17 @@ final class ForkScripts {
         requireData(cluster, "/ensemble", 1, 3);
     }
 
-    /** A former leader returns with an uncommitted write, after a quorum has adopted standalone writes under the same zxid. */
+    /** A former leader returns with uncommitted writes, after a quorum has adopted a standalone run with the same zxids. */
     static void uncommittedWriteMeetsAnAdoptedRun(Builder ensemble) {
         ScriptedCluster cluster = withData(ensemble);
         ScriptedClient client = cluster.connect(3);
         cluster.recover();
         cluster.expectMajorityLoss();
         cluster.isolate(3);
-        client.startCreate("/uncommitted");
-        cluster.await("the leader logs the write", () -> cluster.loggedZxid(3) > cluster.loggedZxid(1));
+        List.of("/uncommitted", "/second", "/third").forEach(client::startCreate);
+        cluster.await("the leader logs the writes", () -> cluster.loggedZxid(3) == cluster.loggedZxid(1) + 3);
         stop(cluster, 1, 2, 3);
-        String path = cluster.runStandalone(2, 2).get(0);
+        String path = runStandaloneUpTo(cluster, 2, cluster.loggedZxid(3));
         LongStream.of(1, 2).forEach(cluster::start);
         requireData(cluster, path, 1, 2);
 

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 /** Scenarios about reconfiguration, and about a leader whose followers or disk fail. */
 final class LeadershipScripts {
 
-    private static final int LARGE_WRITES = 6;
+    static final int LARGE_WRITES = 6;
     private static final int SHORT_PAUSE_MILLIS = 25;
 
     private LeadershipScripts() {}
@@ -133,7 +133,7 @@ final class LeadershipScripts {
     }
 
     /** Pipelines writes that together exceed every limit of a small history, and returns the last one. */
-    private static Call startLargeWrites(ScriptedClient writer) {
+    static Call startLargeWrites(ScriptedClient writer) {
         String value = "x".repeat(Ensemble.SMALL_LINK_BYTES_MAX);
         for (int i = 1; i < LARGE_WRITES; i++) {
             writer.startSet("/value", value);
@@ -141,7 +141,7 @@ final class LeadershipScripts {
         return writer.startSet("/value", value);
     }
 
-    private static ClientOperation reconfigure(long... voters) {
+    static ClientOperation reconfigure(long... voters) {
         SortedMap<Long, Boolean> members = new TreeMap<>();
         LongStream.of(voters).forEach(id -> members.put(id, true));
         return new ClientOperation.Reconfigure(Ensemble.membership(members).text());

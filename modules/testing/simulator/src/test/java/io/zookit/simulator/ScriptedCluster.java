@@ -85,6 +85,11 @@ final class ScriptedCluster {
             return this;
         }
 
+        Builder observerMasters() {
+            features.add(Feature.OBSERVER_MASTERS);
+            return this;
+        }
+
         Builder smallHistory() {
             features.add(Feature.SMALL_HISTORY);
             return this;
@@ -366,6 +371,10 @@ final class ScriptedCluster {
 
     long loggedZxid(long id) {
         return world.server(id).storage().lastZxid();
+    }
+
+    long savedFloor(long id) {
+        return world.server(id).storage().savedFloor();
     }
 
     long firstLoggedZxid(long id) {

@@ -86,6 +86,34 @@ public enum ScriptedScenario {
     OUTDATED_EPOCH_IDS_ARE_IGNORED(ForkScripts::outdatedEpochIdsAreIgnored, Mutant.OUTDATED_EPOCH_IDS_TRUSTED, "I43"),
     LINKS_ARE_RESET_DURING_A_SYNCHRONIZATION(
             MembershipScripts::linksAreResetDuringASynchronization, Mutant.DESERTED_CANDIDATE_WAITS, "L25"),
+    FOLLOWER_REJOINS_AHEAD_OF_ITS_LEADER(
+            EarlyCommitScripts::followerRejoinsAheadOfItsLeader, Mutant.FOLLOWER_THAT_IS_AHEAD_IS_TRUNCATED, "I24"),
+    THIRD_VOTER_SUPPLIES_NO_COMMIT(
+            EarlyCommitScripts::followerRejoinsAheadOfItsLeader, Mutant.FOLLOWER_IS_TRUNCATED_AFTER_THE_WAIT, "I24"),
+    THIRD_VOTER_SUPPLIES_THE_COMMIT(
+            EarlyCommitScripts::thirdVoterSuppliesTheCommit, Mutant.LEADER_DOES_NOT_WAIT_FOR_THE_COMMIT, "L4"),
+    FOLLOWER_IS_REPAIRED_AHEAD_OF_ITS_LEADER(
+            EarlyCommitScripts::followerIsRepairedAheadOfItsLeader, Mutant.LEADER_ACKNOWLEDGES_NOTHING, "L28"),
+    CLIENT_MOVES_TO_A_LEADER_THAT_IS_BEHIND(
+            EarlyCommitScripts::clientMovesToALeaderThatIsBehind, Mutant.LEADER_ACKNOWLEDGES_NOTHING, "L28"),
+    SESSION_MOVES_WHILE_A_FOLLOWER_IS_AHEAD(
+            EarlyCommitScripts::sessionMovesWhileAFollowerIsAhead, Mutant.LEADER_ACKNOWLEDGES_NOTHING, "L28"),
+    LEADERSHIP_MOVES_WHILE_A_FOLLOWER_IS_AHEAD(
+            EarlyCommitScripts::leadershipMovesWhileAFollowerIsAhead, Mutant.LEADER_ACKNOWLEDGES_NOTHING, "L28"),
+    FOLLOWER_DISK_STALLS(EarlyCommitScripts::followerDiskStalls, Mutant.FOLLOWER_COMMITS_BEFORE_ITS_DISK, "I5"),
+    LEADER_DISK_STALLS_AFTER_ONE_WRITE(
+            EarlyCommitScripts::leaderDiskStallsAfterOneWrite, Mutant.LEADER_ACKNOWLEDGES_BEFORE_ITS_DISK, "I5"),
+    FOLLOWER_IS_BEING_SYNCHRONIZED(
+            EarlyCommitScripts::followerIsBeingSynchronized, Mutant.LEADER_ACKNOWLEDGES_DURING_A_SYNCHRONIZATION, "I9"),
+    COMMITS_WAIT_FOR_A_LAGGING_MEMBER(
+            EarlyCommitScripts::commitsWaitForALaggingMember, Mutant.LEADER_ACKNOWLEDGES_DESPITE_FLOW_CONTROL, "L20"),
+    TWO_OF_FIVE_VOTERS_HAVE_A_WRITE(
+            EarlyCommitScripts::twoOfFiveVotersHaveAWrite, Mutant.LEADER_ACKNOWLEDGES_TO_A_MINORITY, "I5"),
+    RECONFIGURATION_REMOVES_THE_FOLLOWER(
+            EarlyCommitScripts::reconfigurationRemovesTheFollower, Mutant.LEADER_ACKNOWLEDGES_A_RECONFIGURATION, "I5"),
+    FOLLOWER_RUNS_APACHE(EarlyCommitScripts::followerRunsApache, Mutant.LEADER_ACKNOWLEDGES_TO_APACHE, "I9"),
+    FOLLOWER_IS_AN_OBSERVER_MASTER(
+            EarlyCommitScripts::followerIsAnObserverMaster, Mutant.OBSERVER_MASTER_COMMITS_EARLY, "I9"),
     LEADER_REMOVES_ITSELF(LeadershipScripts::leaderRemovesItself, Mutant.REMOVED_LEADER_GOES_ON, "I23"),
     RECONFIGURATION_NEEDS_THE_OLD_QUORUM(
             LeadershipScripts::reconfigurationNeedsTheOldQuorum, Mutant.RECONFIGURATION_COUNTED_BY_NEW_MEMBERS, "I5"),

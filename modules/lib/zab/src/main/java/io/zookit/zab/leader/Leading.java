@@ -46,6 +46,7 @@ public final class Leading extends ActiveRole {
     private final Discovery discovery;
     private final Broadcast broadcast;
     private final Synchronization synchronization;
+    private final EarlyCommits earlyCommits;
     private final SyncRounds syncs;
     private final StalledVoters stalls;
     private final QuorumMonitor monitor;
@@ -91,6 +92,8 @@ public final class Leading extends ActiveRole {
         broadcast = new Broadcast(settings, clock, storage, members, transitions, learners, this::beforeCommit);
         synchronization =
                 new Synchronization(settings, effects, storage.log(), members, election.peers(), learners, broadcast);
+        earlyCommits =
+                new EarlyCommits(clock, storage.log(), members, transitions, learners, broadcast, synchronization);
         syncs = new SyncRounds(effects, storage, members, learners, broadcast);
         stalls = new StalledVoters(clock, storage, members, election, learners, broadcast);
         monitor = new QuorumMonitor(clock, effects, members, election, directory, learners);
@@ -234,7 +237,7 @@ public final class Leading extends ActiveRole {
             discovery.count(learner, ack);
             synchronizeIfQuorum();
         } else {
-            synchronization.begin(learner);
+            earlyCommits.synchronize(learner);
         }
     }
 
@@ -277,7 +280,7 @@ public final class Leading extends ActiveRole {
             handleNewLeaderAck(learner);
         } else {
             broadcast.acknowledged(learner, zxid);
-            advanceSyncsAndTransfer();
+            advanceWaiting();
         }
     }
 
@@ -292,7 +295,7 @@ public final class Leading extends ActiveRole {
             publisher.publishIfDue();
             sendUpToDate(learner);
             broadcast.commitIfQuorum();
-            advanceSyncsAndTransfer();
+            advanceWaiting();
         } else {
             serveIfQuorum();
         }
@@ -346,7 +349,10 @@ public final class Leading extends ActiveRole {
         }
         serveIfQuorum();
         broadcast.commitIfQuorum();
-        advanceSyncsAndTransfer();
+        if (!hasEnded()) {
+            earlyCommits.acknowledge();
+        }
+        advanceWaiting();
     }
 
     @Override
@@ -364,11 +370,14 @@ public final class Leading extends ActiveRole {
         syncs.releaseBefore(zxid);
     }
 
-    /** Completes the sync requests and the leader transfer that are ready, unless a commit has just ended the role. */
-    private void advanceSyncsAndTransfer() {
+    /** Continues the sync requests, the leader transfer and the learners that wait for commits, unless the role has just ended. */
+    private void advanceWaiting() {
         if (!hasEnded()) {
             syncs.release();
             transfer.proceed();
+        }
+        if (!hasEnded()) {
+            earlyCommits.proceed();
         }
     }
 
@@ -384,7 +393,7 @@ public final class Leading extends ActiveRole {
         if (broadcast.flow().isWaiting()) {
             broadcast.commitIfQuorum();
         }
-        advanceSyncsAndTransfer();
+        advanceWaiting();
     }
 
     @Override
@@ -420,12 +429,15 @@ public final class Leading extends ActiveRole {
         }
         if (clock.nowMillis() >= broadcast.flow().nextDeadlineMillis()) {
             broadcast.commitIfQuorum();
-            advanceSyncsAndTransfer();
+            advanceWaiting();
             if (hasEnded()) {
                 return;
             }
         }
         replacement.tick();
+        if (!hasEnded()) {
+            earlyCommits.proceed();
+        }
         if (hasEnded()) {
             return;
         }
@@ -480,7 +492,7 @@ public final class Leading extends ActiveRole {
                 : Math.min(phaseEnd, storage.stalls().deadlineMillis());
         end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));
         end = Math.min(end, broadcast.flow().nextDeadlineMillis());
-        end = Math.min(end, replacement.nextDeadlineMillis());
+        end = Math.min(end, Math.min(replacement.nextDeadlineMillis(), earlyCommits.nextDeadlineMillis()));
         return Math.min(Math.min(nextPingMillis, end), learners.nextDeadlineMillis());
     }
 

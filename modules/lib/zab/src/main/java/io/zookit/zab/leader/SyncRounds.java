@@ -79,7 +79,7 @@ final class SyncRounds {
     /** Returns the round that confirms this leader for a new request, and starts it unless another round is open. */
     private long requestRound(long link) {
         Learner sender = learners.get(link);
-        if (sender != null && !sender.isObserver() && formsQuorumWith(sender)) {
+        if (sender != null && !sender.isObserver() && members.formsQuorumWith(sender.serverId())) {
             return confirmedRound;
         }
         // The pings of an open round were sent before this request arrived, so it needs the next round.
@@ -89,10 +89,6 @@ final class SyncRounds {
             completeRoundIfQuorum();
         }
         return requestedRound;
-    }
-
-    private boolean formsQuorumWith(Learner follower) {
-        return members.quorum().holds(id -> id == members.self() || id == follower.serverId());
     }
 
     /** Returns the number of pending syncs. */

@@ -109,12 +109,13 @@ final class Handshake {
     }
 
     /** Sends the first message. */
-    void connected(boolean observer) {
+    void connected(boolean observer, boolean acceptsLeaderAcks) {
         step = Step.DISCOVERY;
         int version = LearnerInfo.PROTOCOL_VERSION
                 | LearnerInfo.SESSION_FENCING
                 | LearnerInfo.BLOCK_TRANSFER
-                | (directory.supervises() ? LearnerInfo.SUPERVISION : 0);
+                | (directory.supervises() ? LearnerInfo.SUPERVISION : 0)
+                | (acceptsLeaderAcks ? LearnerInfo.LEADER_ACKS : 0);
         LearnerInfo info =
                 new LearnerInfo(members.self(), version, members.active().version());
         long accepted = storage.epochs().accepted();

@@ -68,6 +68,9 @@ public final class LearnerRole extends ActiveRole {
      */
     private boolean leaderHasQuorum;
 
+    /** The end of the leader's durable log, which it reports only if it forms a quorum with this server. */
+    private long leaderDurableZxid;
+
     /** Whether UPTODATE has arrived, and the role has not been reported to the replica yet. */
     private boolean waitingToServe;
 
@@ -227,7 +230,7 @@ public final class LearnerRole extends ActiveRole {
     public void leaderLinkUp(long id) {
         if (link.is(id) && !link.isUp()) {
             link.up();
-            handshake.connected(observer);
+            handshake.connected(observer, acceptsLeaderAcks());
         }
     }
 
@@ -274,6 +277,8 @@ public final class LearnerRole extends ActiveRole {
             append(proposal.zxid(), proposal.txn());
         } else if (message instanceof QuorumMessage.Commit commit) {
             commitReceived(commit.zxid(), Membership.NO_SERVER);
+        } else if (message instanceof QuorumMessage.Ack ack && acceptsLeaderAcks() && handshake.isComplete()) {
+            leaderAcknowledged(ack.zxid());
         } else if (message instanceof QuorumMessage.Inform inform) {
             if (append(inform.zxid(), inform.txn())) {
                 commitReceived(inform.zxid(), Membership.NO_SERVER);
@@ -335,13 +340,31 @@ public final class LearnerRole extends ActiveRole {
         }
     }
 
-    /** Applies the leader's commits. Before UPTODATE they count as committed only if the leader is known to have a quorum. */
+    /** An observer master waits for each COMMIT, because its state and its snapshots must not be ahead of its observers. */
+    private boolean acceptsLeaderAcks() {
+        return directory.supervises() && !observer && master == null;
+    }
+
+    private void leaderAcknowledged(long zxid) {
+        if (Zxid.epoch(zxid) != handshake.epoch() || zxid > storage.log().lastZxid()) {
+            link.abandon("the leader acknowledges " + Zxid.text(zxid) + ", which it has not proposed in this epoch");
+        } else {
+            leaderDurableZxid = zxid;
+            applyCommits();
+        }
+    }
+
+    /**
+     * Applies the leader's commits, and what is durable on both the leader and this server. Before UPTODATE, commits take effect only if the
+     * leader is known to have a quorum.
+     */
     private void applyCommits() {
         if (storage.log().isBusy()) {
             return;
         }
         if (handshake.isComplete() || leaderHasQuorum) {
-            storage.commit(history.committedZxid());
+            long durableOnBoth = Math.min(leaderDurableZxid, storage.log().durableZxid());
+            storage.commit(Math.max(history.committedZxid(), durableOnBoth));
         } else {
             storage.replayIfLong(history.committedZxid());
         }

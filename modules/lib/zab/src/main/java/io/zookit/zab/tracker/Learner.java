@@ -52,6 +52,7 @@ public final class Learner {
     private boolean supportsSessionFencing;
     private boolean supportsSupervision;
     private boolean supportsBlockTransfer;
+    private boolean acceptsLeaderAcks;
 
     /** The last epoch that the learner had accepted before this connection. */
     private long previousAcceptedEpoch;
@@ -168,6 +169,10 @@ public final class Learner {
         return supportsBlockTransfer;
     }
 
+    public boolean acceptsLeaderAcks() {
+        return acceptsLeaderAcks;
+    }
+
     /** Returns whether both sides support heartbeats, member reports and leader transfer. */
     public boolean supportsSupervision() {
         return supportsSupervision;
@@ -203,6 +208,7 @@ public final class Learner {
         this.supportsSessionFencing = info.supportsSessionFencing();
         this.supportsBlockTransfer = info.supportsBlockTransfer();
         this.supportsSupervision = supportsSupervision;
+        this.acceptsLeaderAcks = supportsSupervision && !observer && info.acceptsLeaderAcks();
         this.serverId = serverId;
         this.previousAcceptedEpoch = acceptedEpoch;
         this.observer = observer;

@@ -296,6 +296,11 @@ public final class MembershipTracker {
         return requiredQuorum;
     }
 
+    /** Returns whether this server and one other satisfy {@link #quorum}. */
+    public boolean formsQuorumWith(long serverId) {
+        return quorum().holds(id -> id == self() || id == serverId);
+    }
+
     /** Returns the quorum of the active membership and, during a reconfiguration, also of the proposed one. */
     public Quorum jointQuorum() {
         return newestQuorum == activeQuorum ? activeQuorum : new Quorum.Both(activeQuorum, newestQuorum);

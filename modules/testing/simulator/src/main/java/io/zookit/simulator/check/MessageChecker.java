@@ -37,6 +37,7 @@ final class MessageChecker implements Checker {
     /** One end of a link. */
     private static final class Conversation {
         private boolean introduced;
+        private boolean acceptsAcks;
         private boolean epochAnnounced;
         private boolean begun;
         private boolean newLeader;
@@ -64,7 +65,9 @@ final class MessageChecker implements Checker {
     @Override
     public void receives(ServerView server, long link, QuorumMessage message) {
         Conversation conversation = of(server, link);
-        if (message instanceof QuorumMessage.LeaderInfo) {
+        if (message instanceof QuorumMessage.FollowerInfo hello) {
+            conversation.acceptsAcks = hello.info().acceptsLeaderAcks();
+        } else if (message instanceof QuorumMessage.LeaderInfo) {
             conversation.epochAnnounced = true;
         } else if (message instanceof QuorumMessage.Proposal proposal) {
             conversation.proposed = proposal.zxid();
@@ -87,6 +90,12 @@ final class MessageChecker implements Checker {
         } else if (message instanceof QuorumMessage.Proposal proposal) {
             require(conversation.begun && proposal.zxid() > conversation.proposed, server, message);
             conversation.proposed = proposal.zxid();
+        } else if (message instanceof QuorumMessage.Ack ack && !conversation.introduced) {
+            // Only a learner has introduced itself, so this is a leader's ACK.
+            require(
+                    conversation.acceptsAcks && conversation.upToDate && ack.zxid() > conversation.committed,
+                    server,
+                    message);
         } else if (message instanceof QuorumMessage.Ack ack) {
             boolean ofEpoch = Zxid.counter(ack.zxid()) == 0;
             require(

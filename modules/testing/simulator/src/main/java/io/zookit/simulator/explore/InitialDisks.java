@@ -9,6 +9,12 @@ import java.util.List;
 /** The initial disk contents of the three servers in a model checking run. */
 @SuppressWarnings("ImmutableEnumChecker") // its lists cannot be changed
 public enum InitialDisks {
+    /**
+     * The servers use Zookit's extensions, so that a follower can commit before its leader. The leader's disk is the fastest, and
+     * {@linkplain #slowServer one follower's} is slow.
+     */
+    EARLY_COMMITS(
+            List.of(zxid(1, 1)), disk(1, 1, zxid(1, 1), zxid(1, 2)), disk(1, 1, zxid(1, 1)), disk(1, 1, zxid(1, 1))),
     /** All disks are empty. */
     FRESH(List.of(), disk(0, 0), disk(0, 0), disk(0, 0)),
     /** One server has missed the last transaction. */
@@ -65,6 +71,15 @@ public enum InitialDisks {
     /** Returns the transactions committed before the execution starts. */
     List<StoredTxn> committed() {
         return committed.stream().map(InitialDisks::txn).toList();
+    }
+
+    boolean usesExtensions() {
+        return this == EARLY_COMMITS;
+    }
+
+    /** Returns the server whose disk completes a proposal of a serving leader only when nothing else but time can advance, or 0. */
+    int slowServer() {
+        return this == EARLY_COMMITS ? ModelEnsemble.SERVERS : 0;
     }
 
     /** Returns the initial disk of a server. */

@@ -37,7 +37,8 @@ final class ModelActions {
         for (ModelServer server : world.servers()) {
             if (server.isUp()
                     && !server.disk().pending().isEmpty()
-                    && !server.disk().isHeld()) {
+                    && !server.disk().isHeld()
+                    && !world.isSlow(server)) {
                 actions.add(new Action(Kind.DISK, (int) server.id(), 0));
             }
         }
@@ -83,6 +84,11 @@ final class ModelActions {
         }
         if (world.isolated() != 0) {
             return new Action(Kind.HEAL, 0, 0);
+        }
+        for (ModelServer server : world.servers()) {
+            if (world.isSlow(server)) {
+                return new Action(Kind.DISK, (int) server.id(), 0);
+            }
         }
         return isDone() ? null : new Action(Kind.TIME, 0, 0);
     }

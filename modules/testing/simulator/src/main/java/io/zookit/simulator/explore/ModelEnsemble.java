@@ -5,6 +5,7 @@ import io.zookit.simulator.explore.ModelLink.End;
 import io.zookit.simulator.explore.ModelLink.Item;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.driver.ZabSettings;
@@ -31,6 +32,7 @@ final class ModelEnsemble {
     static final int LOSES_SENT = 8;
 
     private final @Nullable Consumer<String> listener;
+    private final InitialDisks shape;
     private final Membership membership;
     private final ModelInvariants rules;
     private final List<ModelServer> servers = new ArrayList<>();
@@ -44,6 +46,7 @@ final class ModelEnsemble {
 
     ModelEnsemble(InitialDisks shape, @Nullable Consumer<String> listener) {
         this.listener = listener;
+        this.shape = shape;
         membership = members();
         rules = new ModelInvariants(this, shape);
         for (int i = 0; i < SERVERS; i++) {
@@ -62,7 +65,17 @@ final class ModelEnsemble {
     }
 
     ZabSettings settings(long id) {
-        return ZabSettings.of(id, TICK_MILLIS, INIT_LIMIT_TICKS, SYNC_LIMIT_TICKS);
+        return ZabSettings.of(id, TICK_MILLIS, INIT_LIMIT_TICKS, SYNC_LIMIT_TICKS)
+                .withHeartbeatTimeout(shape.usesExtensions() ? 0 : ZabSettings.NO_SUPERVISION);
+    }
+
+    /** Returns whether the next operation of a server's disk is a slow one. */
+    boolean isSlow(ModelServer server) {
+        ModelDisk.Work next = server.disk().pending().peekFirst();
+        return server.id() == shape.slowServer()
+                && server.role() == PeerState.FOLLOWING
+                && next != null
+                && next.groups();
     }
 
     Membership membership() {

@@ -116,6 +116,16 @@ final class ModelInvariants {
                         + server.disk().epochs());
     }
 
+    /** Checks I24 before a truncation: it removes no transaction that any server has committed. */
+    void truncates(ModelServer server, long zxid) {
+        for (StoredTxn txn : committed) {
+            require(
+                    txn.zxid() <= zxid || !server.disk().holds(txn),
+                    "I24",
+                    () -> "server " + server.id() + " truncates the committed " + Zxid.text(txn.zxid()));
+        }
+    }
+
     /** Checks I10: truncated transactions are gone. */
     void truncated(ModelServer server, long zxid) {
         require(

@@ -277,6 +277,7 @@ final class ModelServer implements ZabEffects, StorageEffects {
 
     @Override
     public void truncate(long zxid) {
+        world.rules().truncates(this, zxid);
         submitDiskWork("truncate " + Zxid.text(zxid), false, () -> disk.truncate(zxid), () -> {
             world.rules().truncated(this, zxid);
             memory.removeIf(txn -> txn.zxid() > zxid);

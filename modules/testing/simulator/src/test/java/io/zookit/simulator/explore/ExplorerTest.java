@@ -45,6 +45,8 @@ class ExplorerTest {
             names = {
                 "EPOCHS_BEFORE_HISTORY",
                 "QUORUM_TOO_SMALL",
+                "FOLLOWER_COMMITS_BEFORE_ITS_DISK",
+                "FOLLOWER_THAT_IS_AHEAD_IS_TRUNCATED",
                 "ACKNOWLEDGED_AS_SOON_AS_SENT",
                 "NEW_LEADER_ANSWERED_AT_ONCE",
                 "LEARNER_UNDERSTATES_ITS_HISTORY",

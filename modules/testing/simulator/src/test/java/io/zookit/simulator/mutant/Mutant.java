@@ -368,6 +368,30 @@ public enum Mutant {
     SESSIONS_KEPT_AT_THE_START_OF_AN_EPOCH,
     /** A snapshot at the end of the log raises the commit floor. */
     EVERY_SNAPSHOT_PROVES_A_COMMIT,
+    /** A leader sends its followers no ACK. */
+    LEADER_ACKNOWLEDGES_NOTHING,
+    /** A leader acknowledges proposals that are not durable in its own log. */
+    LEADER_ACKNOWLEDGES_BEFORE_ITS_DISK,
+    /** A leader sends an ACK to a follower that forms no quorum with it. */
+    LEADER_ACKNOWLEDGES_TO_A_MINORITY,
+    /** A leader acknowledges a pending reconfiguration to the voters of the old membership. */
+    LEADER_ACKNOWLEDGES_A_RECONFIGURATION,
+    /** A leader sends an ACK to a follower that has not requested it. */
+    LEADER_ACKNOWLEDGES_TO_APACHE,
+    /** A leader sends an ACK before UPTODATE. */
+    LEADER_ACKNOWLEDGES_DURING_A_SYNCHRONIZATION,
+    /** A leader sends an ACK while its commits wait for a lagging member. */
+    LEADER_ACKNOWLEDGES_DESPITE_FLOW_CONTROL,
+    /** An observer master requests its leader's ACKs. */
+    OBSERVER_MASTER_COMMITS_EARLY,
+    /** A follower commits on its leader's ACK alone. */
+    FOLLOWER_COMMITS_BEFORE_ITS_DISK,
+    /** A leader synchronizes a learner that may have committed more than it. */
+    FOLLOWER_THAT_IS_AHEAD_IS_TRUNCATED,
+    /** A leader synchronizes that learner once it has waited in vain for the commit. */
+    FOLLOWER_IS_TRUNCATED_AFTER_THE_WAIT,
+    /** A leader starts an election for that learner, although another voter can supply the commit. */
+    LEADER_DOES_NOT_WAIT_FOR_THE_COMMIT,
     /** A member keeps a standalone run without client writes. */
     STANDALONE_SESSIONS_KEPT,
     /** A learner accepts a DIFF after uncommitted transactions that differ from those of its leader. */

@@ -20,7 +20,7 @@ public final class ScenarioMutants {
                     "new Response(link, message, requestRound(link))",
                     "new Response(link, message, 0)")),
             Mutant.ANY_FOLLOWER_CONFIRMS_THE_LEADER,
-            List.of(new Edit("zab", "SyncRounds", " && formsQuorumWith(sender)", "")),
+            List.of(new Edit("zab", "SyncRounds", " && members.formsQuorumWith(sender.serverId())", "")),
             Mutant.ACK_OF_NEWLEADER_CONFIRMS_A_SYNC,
             List.of(new Edit("zab", "SyncRounds", "Zxid.counter(zxid) == 0", "false")),
             Mutant.CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
@@ -36,7 +36,9 @@ public final class ScenarioMutants {
 
     /** Returns whether a mutant belongs to this group. */
     public static boolean has(Mutant mutant) {
-        return EDITS.containsKey(mutant) || MembershipMutants.EDITS.containsKey(mutant);
+        return EDITS.containsKey(mutant)
+                || MembershipMutants.EDITS.containsKey(mutant)
+                || EarlyCommitMutants.EDITS.containsKey(mutant);
     }
 
     static Map<Mutant, List<Edit>> edits() {
