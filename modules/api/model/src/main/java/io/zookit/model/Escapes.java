@@ -15,7 +15,8 @@ public final class Escapes {
 
     /** Like {@link #isControl}, but includes the invisible format characters, some of which reorder text. */
     public static boolean isUnprintable(int character) {
-        return isControl(character) || Character.getType(character) == Character.FORMAT;
+        return (character < ' ' || character > '~')
+                && (isControl(character) || Character.getType(character) == Character.FORMAT);
     }
 
     /** Escapes the {@linkplain #isControl control} characters. */

@@ -17,10 +17,18 @@ public final class ExportWriter {
         void writeTo(JsonGenerator json) throws IOException;
     }
 
+    private final StringWriter line = new StringWriter();
+    private final JsonGenerator generator;
     private long checksum;
 
     /** Starts an export. */
-    public ExportWriter() {}
+    public ExportWriter() {
+        try {
+            generator = JsonFormat.JSON.createGenerator(line).setRootValueSeparator(null);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
 
     /** Returns the line of a znode, including the line feed. */
     public String line(SubtreeEntry entry) {
@@ -59,16 +67,25 @@ public final class ExportWriter {
 
     /** Decodes data that is valid UTF-8, and has no control characters other than tabs and line breaks. */
     private static Optional<String> asText(byte[] data) {
-        return Utf8.decode(data).filter(text -> text.chars()
-                .noneMatch(each -> Character.isISOControl(each) && "\t\n\r".indexOf(each) < 0));
+        return Utf8.decode(data).filter(text -> !hasControl(text));
     }
 
-    private static String object(Fields fields) {
-        StringWriter line = new StringWriter();
-        try (JsonGenerator json = JsonFormat.JSON.createGenerator(line)) {
-            json.writeStartObject();
-            fields.writeTo(json);
-            json.writeEndObject();
+    private static boolean hasControl(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i)) && "\t\n\r".indexOf(text.charAt(i)) < 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String object(Fields fields) {
+        line.getBuffer().setLength(0);
+        try {
+            generator.writeStartObject();
+            fields.writeTo(generator);
+            generator.writeEndObject();
+            generator.flush();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

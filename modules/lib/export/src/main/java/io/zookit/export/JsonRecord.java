@@ -22,6 +22,10 @@ final class JsonRecord {
     private static final String ONE_OBJECT = "each line must be one complete JSON object, as jq -c prints it";
 
     private final Line line;
+
+    /** The line is valid UTF-8, so only an escape sequence can produce half of a surrogate pair. */
+    private final boolean hasEscapes;
+
     private final List<Acl> acl = new ArrayList<>();
     private @Nullable String path;
     private byte @Nullable [] data;
@@ -33,6 +37,7 @@ final class JsonRecord {
     /** @throws ExportException if the line is malformed */
     JsonRecord(Line line) {
         this.line = line;
+        this.hasEscapes = line.text().contains("\\u");
         if (!isObject(line)) {
             throw invalid("is not a record of an export: " + ONE_OBJECT);
         }
@@ -106,7 +111,7 @@ final class JsonRecord {
             throw invalid("needs a string in double quotes for " + subject);
         }
         String text = json.getText();
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+        if (hasEscapes && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw invalid("has half of a surrogate pair in " + subject);
         }
         return text;

@@ -24,7 +24,11 @@ final class CopyCommand extends TransferCommand {
         ClusterSubtree cluster = (ClusterSubtree) to;
         checkNoOverlap(from, cluster);
         checkSource(from);
-        Map<Kind, Integer> counts = count(from, to);
+        // Nothing can differ in an empty target, so only the ACLs and the sizes need a check.
+        Map<Kind, Integer> counts =
+                from instanceof FileSubtree file && !to.entries().hasNext()
+                        ? count(from, file.representatives(), to)
+                        : count(from, to);
         if (counts.getOrDefault(Kind.CHANGE, 0) > 0 && !replaces) {
             throw CommandException.failed(
                     Plural.of(counts.getOrDefault(Kind.CHANGE, 0), "znode already exists", "znodes already exist")

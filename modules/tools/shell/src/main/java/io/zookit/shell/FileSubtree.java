@@ -59,7 +59,15 @@ final class FileSubtree implements Subtree {
         if (reader == null && !Files.exists(path)) {
             return Collections.emptyIterator();
         }
-        Iterator<SubtreeEntry> entries = validated().entries();
+        return checked(validated().entries());
+    }
+
+    /** See {@link ExportReader#representatives}. */
+    Iterator<SubtreeEntry> representatives() {
+        return checked(validated().representatives());
+    }
+
+    private Iterator<SubtreeEntry> checked(Iterator<SubtreeEntry> entries) {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

@@ -26,9 +26,8 @@ final class SizeCheck {
 
     /** Adds a znode that will be written. */
     void add(SubtreeEntry entry) {
-        byte[] data = entry.data();
-        if (data != null && data.length > largestBytes) {
-            largestBytes = data.length;
+        if (entry.dataBytes() > largestBytes) {
+            largestBytes = entry.dataBytes();
             largest = entry;
         }
     }
