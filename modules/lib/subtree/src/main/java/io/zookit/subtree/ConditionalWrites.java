@@ -7,7 +7,6 @@ import io.zookit.model.Permissions;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class ConditionalWrites {
     /** Above this size, the data has a request of its own, because anything more could exceed {@code jute.maxbuffer}. */
     private static final int LARGE_BYTES = 1_040_000;
-
-    /** A transaction names its path up to four times. */
-    private static final int PATH_COPIES = 4;
 
     /** The limit for the znodes that share a transaction, which is far below the default {@code jute.maxbuffer}. */
     private static final int GROUP_BYTES_MAX = 64 * 1024;
@@ -106,7 +102,7 @@ final class ConditionalWrites {
         List<List<ZnodePlan>> groups = new ArrayList<>();
         long groupBytesLeft = 0;
         for (ZnodePlan plan : plans) {
-            long bytes = requestBytes(plan);
+            long bytes = plan.requestBytes;
             if (plan.action != Action.CREATE || bytes > GROUP_BYTES_MAX) {
                 continue;
             }
@@ -204,11 +200,7 @@ final class ConditionalWrites {
     }
 
     private static boolean isLarge(ZnodePlan plan) {
-        return requestBytes(plan) > LARGE_BYTES;
-    }
-
-    private static long requestBytes(ZnodePlan plan) {
-        return plan.saved.size() + (long) PATH_COPIES * plan.path().getBytes(StandardCharsets.UTF_8).length;
+        return plan.requestBytes > LARGE_BYTES;
     }
 
     /** Returns whether the data follows in a second transaction. A read-only znode must be created with its data. */

@@ -87,7 +87,7 @@ public final class SubtreeWriter {
                 batch, plan -> plan.intent == ZnodePlan.Intent.WRITE || plan.intent == ZnodePlan.Intent.ANCESTOR));
         batch.forEach(this::planVersion);
         if (options.dryRun()) {
-            batch.forEach(permissions::check);
+            permissions.check(batch);
         } else {
             writes.execute(batch);
             acceptEqualCreations();

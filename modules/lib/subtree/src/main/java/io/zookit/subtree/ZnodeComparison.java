@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Compares saved znodes with the live tree, and decides the action for each. */
 final class ZnodeComparison {
@@ -20,6 +22,9 @@ final class ZnodeComparison {
     private final Baseline baseline;
     private final boolean overwrites;
 
+    /** The top of the last subtree that was found missing. If a client creates one of its znodes meanwhile, the write of that znode fails. */
+    private @Nullable String missingTop;
+
     ZnodeComparison(ZnodeSession session, WriteOptions options, Baseline baseline) {
         this.session = session;
         this.options = options;
@@ -29,11 +34,19 @@ final class ZnodeComparison {
 
     /** Reads the stats first, so that a write on their versions fails if anything has changed since the comparison. */
     void decide(List<ZnodePlan> plans) {
-        Iterator<Reply<Stat>> stats = session.stats(ZnodePlan.paths(plans));
+        String top = missingTop;
+        Predicate<ZnodePlan> isMissing = plan -> top != null
+                && !plan.missing
+                && plan.intent == ZnodePlan.Intent.WRITE
+                && ZnodePath.isWithin(plan.path(), top);
+        Iterator<Reply<Stat>> stats = session.stats(ZnodePlan.paths(ZnodePlan.select(plans, isMissing.negate())));
         List<ZnodePlan> existing = new ArrayList<>();
         for (ZnodePlan plan : plans) {
-            if (needsContent(plan, stats.next())) {
+            if (needsContent(
+                    plan, isMissing.test(plan) ? new Reply<>(plan.path(), ErrorCode.NO_NODE, null) : stats.next())) {
                 existing.add(plan);
+            } else if (plan.missing && (missingTop == null || !ZnodePath.isWithin(plan.path(), missingTop))) {
+                missingTop = plan.path();
             }
         }
         // Data is read only if its length matches, so the responses are no larger than the batch.

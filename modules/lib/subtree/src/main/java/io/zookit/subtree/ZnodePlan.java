@@ -3,6 +3,7 @@ package io.zookit.subtree;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -18,8 +19,14 @@ final class ZnodePlan {
         DELETE
     }
 
+    /** A transaction names its path up to four times. */
+    private static final int PATH_COPIES = 4;
+
     final SavedZnode saved;
     final Intent intent;
+
+    /** An upper bound for the size of the transaction that writes the znode. */
+    final long requestBytes;
 
     /** The ACL to write. */
     List<Acl> acl;
@@ -47,6 +54,7 @@ final class ZnodePlan {
     ZnodePlan(SavedZnode saved, Intent intent, boolean withAcl) {
         this.saved = saved;
         this.intent = intent;
+        this.requestBytes = saved.size() + (long) PATH_COPIES * saved.path().getBytes(StandardCharsets.UTF_8).length;
         this.acl = withAcl && !saved.acl().isEmpty() ? saved.acl() : Acl.OPEN_UNSAFE;
         this.missing = intent == Intent.CREATE;
         this.action = intent == Intent.DELETE ? Action.DELETE : Action.CREATE;

@@ -33,6 +33,9 @@ final class MemorySession implements ZnodeSession {
     /** If set, the result of every transaction. */
     ErrorCode writeError;
 
+    int statsRead;
+    int roundTrips;
+
     private final NavigableMap<String, Znode> znodes = new TreeMap<>();
     private final Map<String, Runnable> concurrentWrites = new HashMap<>();
 
@@ -134,6 +137,7 @@ final class MemorySession implements ZnodeSession {
 
     @Override
     public Iterator<Reply<Stat>> stats(List<String> paths) {
+        statsRead += paths.size();
         return read(paths, this::stat);
     }
 
@@ -177,6 +181,7 @@ final class MemorySession implements ZnodeSession {
 
     @Override
     public List<ErrorCode> execute(List<List<Write>> transactions) {
+        roundTrips += transactions.isEmpty() ? 0 : 1;
         return transactions.stream()
                 .map(each -> writeError == null ? commit(each) : writeError)
                 .toList();

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import io.zookit.model.RestorePaths;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,45 @@ class SubtreeWriterTest {
 
     private String overwrite(SavedZnode... znodes) {
         return write(options(WriteOptions.Mode.OVERWRITE), znodes);
+    }
+
+    @Test
+    void aDryRunTestsManyAclsInFewRoundTrips() {
+        List<SavedZnode> znodes = new ArrayList<>();
+        for (int i = 0; i < 400; i++) {
+            Acl first = new Acl(i == 7 ? Permissions.READ : Permissions.ALL, Id.ANYONE);
+            znodes.add(saved("/" + i, List.of(first, new Acl(Permissions.READ, new Id("sasl", "user" + i))), 0));
+            znodes.add(saved("/" + i + "/child"));
+        }
+
+        write(new WriteOptions(WriteOptions.Mode.CREATE_MISSING, true, 0, true), znodes.toArray(SavedZnode[]::new));
+
+        assertEquals(2, tree.roundTrips);
+        assertEquals(799, report.count(Action.CREATE));
+        assertEquals(Action.DENIED, actions.get("/7/child"));
+    }
+
+    @Test
+    void theDescendantsOfAMissingZnodeAreNotRead() {
+        SubtreeWriter writer =
+                new SubtreeWriter(tree, options(WriteOptions.Mode.OVERWRITE), Baseline.now(tree), report);
+        writer.write(saved("/top"));
+        writer.flush();
+        tree.put("other", "/top/7", "/top-other");
+        tree.put("saved", "/top/8");
+        int statsBefore = tree.statsRead;
+
+        for (int i = 0; i < 5_000; i++) {
+            writer.write(saved("/top/" + i));
+        }
+        writer.write(saved("/top-other"));
+        writer.flush();
+
+        assertEquals(3, tree.statsRead - statsBefore);
+        assertEquals(
+                List.of(Action.CONFLICT, Action.KEEP, Action.CREATE),
+                List.of(actions.get("/top/7"), actions.get("/top/8"), actions.get("/top/9")));
+        assertTrue(tree.content().contains("/top/7=other"));
     }
 
     @Test
