@@ -183,6 +183,12 @@ case "$1" in
     user_sets_paths || use_class_path
     ;;
   keys | plugin | resync) default_tool_flags ;;
+  # These spend their time in system calls, in compression or in waiting for memory, so the optimizing compiler costs more than it saves.
+  backup | restore)
+    default_tool_flags
+    user_sets_paths || use_class_path
+    ;;
+  undelete | recover | export) default_tool_flags ;;
 esac
 # The operator's commands must not inherit the heap and the options of this tool's configuration.
 case "$1" in roll | takeover) SERVER_JVMFLAGS="$inherited_server_flags" ;; esac

@@ -18,12 +18,15 @@ import java.util.zip.DeflaterOutputStream;
 final class BackupWriter implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    /** The highest level that uses zlib's fast algorithm. The default level takes twice the time. */
+    private static final int COMPRESSION_LEVEL = 3;
+
     private final Path target;
     private final Path unfinished;
     private final Header header;
     private final DigestOutputStream file;
     private final DataOutputStream znodes;
-    private final Deflater deflater = new Deflater();
+    private final Deflater deflater = new Deflater(COMPRESSION_LEVEL);
     private final DeflaterOutputStream compressed;
     private long count;
     private long dataBytes;
