@@ -1,5 +1,6 @@
 package io.zookit.history;
 
+import io.zookit.history.FoundDeletion.Choice;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.HistoryException;
@@ -7,11 +8,10 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.UnreadableStorageException;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +79,7 @@ public final class History implements HistoryQueries {
         query(current -> {
             long after = since == null ? -1 : current.boundOf(since.previous());
             long last = until == null ? Long.MAX_VALUE : current.boundOf(until);
-            progress.replay(current, scope, after, last);
+            progress.replay(current, scope, after, last, () -> new SubtreeState(scope, limits));
             return progress;
         });
     }
@@ -93,7 +93,7 @@ public final class History implements HistoryQueries {
             this.listener = listener;
         }
 
-        void replay(Timeline timeline, Scope scope, long after, long last) {
+        void replay(Timeline timeline, Scope scope, long after, long last, Supplier<SubtreeState> states) {
             List<Timeline.Span> spans = timeline.spans();
             for (int i = 0; i < spans.size() && spans.get(i).first() <= last; i++) {
                 Timeline.Span span = spans.get(i);
@@ -102,8 +102,8 @@ public final class History implements HistoryQueries {
                     continue;
                 }
                 // Without a snapshot before the first wanted change, report as much as the span has.
-                Timeline.Base newest = timeline.newestBase(span, scope, from);
-                Timeline.Base base = newest != null ? newest : timeline.oldestBase(span, scope);
+                Timeline.Base<SubtreeState> newest = timeline.newestBase(span, scope, from, states);
+                Timeline.Base<SubtreeState> base = newest != null ? newest : timeline.oldestBase(span, scope, states);
                 if (base == null) {
                     continue;
                 }
@@ -113,7 +113,11 @@ public final class History implements HistoryQueries {
                 }
                 timeline.log().replay(scope, base.zxid(), Math.min(last, span.last()), txn -> {
                     boolean reported = txn.header().zxid() > from;
-                    base.state().apply(txn, reported ? listener::change : change -> {});
+                    base.sink()
+                            .apply(
+                                    txn,
+                                    txn.header().zxid() > base.exactZxid(),
+                                    reported ? listener::change : change -> {});
                     doneZxid = Math.max(doneZxid, txn.header().zxid());
                 });
                 doneZxid = span.last();
@@ -123,21 +127,35 @@ public final class History implements HistoryQueries {
 
     @Override
     public PastSubtree read(String path, boolean recursive, @Nullable Moment at) {
-        Scope scope = new Scope(path, recursive, true);
-        return query(current -> {
-            long zxid = at == null ? current.lastZxid() : current.zxidOf(at);
-            NavigableMap<String, PastZnode> znodes =
-                    current.stateAt(scope, zxid).znodes();
-            // The state includes the ancestors, which sort before the path. Move them to their own map.
-            NavigableMap<String, PastZnode> above = znodes.headMap(path, false);
-            NavigableMap<String, PastZnode> ancestors = new TreeMap<>(above);
-            above.clear();
-            return new PastSubtree(zxid, znodes, ancestors);
-        });
+        return collect(new Scope(path, recursive, true), zxidOf(at));
+    }
+
+    long zxidOf(@Nullable Moment at) {
+        return query(current -> at == null ? current.lastZxid() : current.zxidOf(at));
+    }
+
+    PastSubtree collect(Scope scope, long zxid) {
+        return replay(scope, zxid, () -> new SubtreeState(scope, limits)).subtree(zxid);
+    }
+
+    DeletedSubtree collect(FoundDeletion found) {
+        return replay(found, () -> new DeletedZnodes(found, limits)).result();
+    }
+
+    <T extends StateSink> T replay(Scope scope, long zxid, Supplier<T> sinks) {
+        return query(current -> current.replay(scope, zxid, zxid, sinks));
+    }
+
+    <T extends StateSink> T replay(FoundDeletion found, Supplier<T> sinks) {
+        return query(current -> found.replay(current, sinks));
     }
 
     @Override
     public DeletedSubtree lastDeletion(String path, @Nullable Moment before, long pauseMillis) {
+        return collect(findLastDeletion(path, before, pauseMillis));
+    }
+
+    FoundDeletion findLastDeletion(String path, @Nullable Moment before, long pauseMillis) {
         Scope scope = new Scope(path, true, false);
         return query(current -> {
             long end = searchEnd(current, before);
@@ -163,7 +181,8 @@ public final class History implements HistoryQueries {
                                 + " and may hide a later one, so nothing was restored. Use another member, or restore that deletion"
                                 + " with --deletion " + Zxid.text(deletion.lastZxid()) + ".");
             }
-            return new DeletedZnodes(current, path, deletion, false).collect(true);
+            return FoundDeletion.of(
+                    current, path, deletion, finder.deletions().size() == 1 ? Choice.ONLY : Choice.LAST);
         });
     }
 
@@ -181,25 +200,29 @@ public final class History implements HistoryQueries {
 
     @Override
     public DeletedSubtree deletion(String path, long lastZxid, long pauseMillis) {
+        return collect(findDeletion(path, lastZxid, pauseMillis));
+    }
+
+    FoundDeletion findDeletion(String path, long lastZxid, long pauseMillis) {
         Deletion deletion = deletions(path, Moment.ofZxid(lastZxid + 1), pauseMillis).stream()
                 .filter(each -> each.lastZxid() == lastZxid)
                 .findFirst()
                 .orElseThrow(() -> new HistoryException(
                         HistoryException.Reason.NOT_FOUND,
                         "No deletion of " + path + " ends at zxid " + Zxid.text(lastZxid) + "."));
-        return query(current -> {
-            current.requireUnbroken(deletion.firstZxid(), lastZxid);
-            return new DeletedZnodes(current, path, deletion, false).collect(false);
-        });
+        return query(current -> FoundDeletion.of(current, path, deletion, Choice.LISTED));
     }
 
     @Override
     public DeletedSubtree deletedSince(String path, Moment since) {
+        return collect(findDeletedSince(path, since));
+    }
+
+    FoundDeletion findDeletedSince(String path, Moment since) {
         return query(current -> {
             long first = (since.isTime() ? current.zxidOf(since.previous()) : current.boundOf(since.previous())) + 1;
-            current.requireUnbroken(first, current.lastZxid());
-            return new DeletedZnodes(current, path, new Deletion(0, first, current.lastZxid(), 0, 0, 0, path), true)
-                    .collect(false);
+            return FoundDeletion.of(
+                    current, path, new Deletion(0, first, current.lastZxid(), 0, 0, 0, path), Choice.RANGE);
         });
     }
 

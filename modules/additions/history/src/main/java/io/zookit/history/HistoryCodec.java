@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the results of history queries for the client port. A response is a series of {@link #CHANGE} and {@link #GAP} records, and
+ * Encodes and decodes the results of history queries for the client port. A response is a series of {@link #CHANGE} and {@link #GAP} records, or of {@link #RECORD}s, and
  * ends with a {@link #RESULT} or a {@link #FAILURE}.
  */
 final class HistoryCodec {
@@ -30,6 +30,9 @@ final class HistoryCodec {
 
     /** Followed by the name of a reason, and a message. */
     static final byte FAILURE = 4;
+
+    /** Followed by a length, and a record of a {@link RecordStream}. The result then lacks the znodes. */
+    static final byte RECORD = 5;
 
     private HistoryCodec() {}
 
@@ -95,7 +98,7 @@ final class HistoryCodec {
         }
     }
 
-    private static void writeZnode(JuteWriter out, PastZnode znode) {
+    static void writeZnode(JuteWriter out, PastZnode znode) {
         out.writeString(znode.path());
         out.writeBuffer(znode.data());
         out.writeAcls(znode.acl());
@@ -104,7 +107,7 @@ final class HistoryCodec {
         out.writeRaw(stat.array(), 0, PersistedStat.BYTES);
     }
 
-    private static PastZnode readZnode(JuteReader in) {
+    static PastZnode readZnode(JuteReader in) {
         return new PastZnode(
                 in.readRequiredString(),
                 in.readBuffer(),
@@ -148,6 +151,22 @@ final class HistoryCodec {
                 in.readLong(),
                 in.readLong(),
                 in.readRequiredString());
+    }
+
+    static void writeFound(JuteWriter out, FoundDeletion found) {
+        writeDeletion(out, found.deletion());
+        out.writeString(found.choice().name());
+        out.writeBoolean(found.mayBeginEarlier());
+        out.writeBoolean(found.precedesGap());
+    }
+
+    static FoundDeletion readFound(JuteReader in, String root) {
+        return new FoundDeletion(
+                root,
+                readDeletion(in),
+                FoundDeletion.Choice.valueOf(in.readRequiredString()),
+                in.readBoolean(),
+                in.readBoolean());
     }
 
     static void writeDeleted(JuteWriter out, DeletedSubtree deleted, Runnable flush) {

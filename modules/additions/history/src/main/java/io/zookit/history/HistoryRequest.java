@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param moment the only moment of the method, or the last one of {@link Method#CHANGES}
  * @param number the pause of a deletion in milliseconds, or the size of a page of changes in bytes
+ * @param acceptsRecords whether the response may be a {@link RecordStream}. Release 1.4.0 neither sends nor reads this field
  */
 record HistoryRequest(
         Method method,
         boolean recursive,
         @Nullable Moment since,
         @Nullable Moment moment,
-        long number) {
+        long number,
+        boolean acceptsRecords) {
     /** The methods of {@link HistoryQueries}, and {@link RemoteHistory#lags}. Their names are part of the protocol. */
     enum Method {
         RANGE,
@@ -36,7 +38,7 @@ record HistoryRequest(
     }
 
     HistoryRequest(Method method, @Nullable Moment moment, long number) {
-        this(method, false, null, moment, number);
+        this(method, false, null, moment, number, false);
     }
 
     byte[] encode() {
@@ -46,6 +48,7 @@ record HistoryRequest(
         write(out, since);
         write(out, moment);
         out.writeLong(number);
+        out.writeBoolean(acceptsRecords);
         return out.toByteArray();
     }
 
@@ -65,7 +68,13 @@ record HistoryRequest(
                 .findFirst()
                 .orElseThrow(() -> new HistoryException(
                         HistoryException.Reason.INVALID, "The server's version does not support this query."));
-        return new HistoryRequest(method, in.readBoolean(), readMoment(in), readMoment(in), in.readLong());
+        return new HistoryRequest(
+                method,
+                in.readBoolean(),
+                readMoment(in),
+                readMoment(in),
+                in.readLong(),
+                in.remaining() > 0 && in.readBoolean());
     }
 
     private static @Nullable Moment readMoment(JuteReader in) {

@@ -22,7 +22,7 @@ public final class HistoryResponder {
      *
      * @param appliedZxid the last transaction that the server has applied
      */
-    public void respond(HistoryQueries history, long appliedZxid, String path, byte[] request) {
+    public void respond(History history, long appliedZxid, String path, byte[] request) {
         try {
             Runnable result = execute(history, appliedZxid, path, HistoryRequest.decode(request));
             out.writeByte(HistoryCodec.RESULT);
@@ -37,7 +37,7 @@ public final class HistoryResponder {
     }
 
     /** Runs a query, and returns the action that writes its result. */
-    private Runnable execute(HistoryQueries history, long appliedZxid, String path, HistoryRequest request) {
+    private Runnable execute(History history, long appliedZxid, String path, HistoryRequest request) {
         // The page size in bytes for changes, and the longest pause in milliseconds for deletions.
         long number = request.number();
         return switch (request.method()) {
@@ -46,11 +46,8 @@ public final class HistoryResponder {
             case LAG -> writing(history.awaitLog(null, appliedZxid).isPresent(), out::writeBoolean);
             case CONTAINS -> writing(history.contains(request.requiredMoment()), out::writeBoolean);
             case CHANGES, MORE_CHANGES -> writing(new Page(number).write(history, path, request), out::writeLong);
-            case READ ->
-                writing(
-                        history.read(path, request.recursive(), request.moment()),
-                        subtree -> HistoryCodec.writeSubtree(out, subtree, this::flushIfFull));
-            case LAST_DELETION -> writing(history.lastDeletion(path, request.moment(), number), this::writeDeleted);
+            case READ -> read(history, new Scope(path, request.recursive(), true), request);
+            case LAST_DELETION -> deleted(history, history.findLastDeletion(path, request.moment(), number), request);
             case DELETIONS ->
                 writing(
                         history.deletions(path, request.moment(), number),
@@ -60,17 +57,48 @@ public final class HistoryResponder {
                         history.rankedDeletions(path, request.moment(), number),
                         ranked -> HistoryCodec.writeRanked(out, ranked));
             case DELETION ->
-                writing(history.deletion(path, request.requiredMoment().value(), number), this::writeDeleted);
-            case DELETED_SINCE -> writing(history.deletedSince(path, request.requiredMoment()), this::writeDeleted);
+                deleted(
+                        history,
+                        history.findDeletion(path, request.requiredMoment().value(), number),
+                        request);
+            case DELETED_SINCE -> deleted(history, history.findDeletedSince(path, request.requiredMoment()), request);
         };
+    }
+
+    private Runnable read(History history, Scope scope, HistoryRequest request) {
+        long zxid = history.zxidOf(request.moment());
+        try {
+            return writing(
+                    history.collect(scope, zxid),
+                    subtree -> HistoryCodec.writeSubtree(out, subtree, this::flushIfFull));
+        } catch (HistoryException failure) {
+            RecordStream.Encoder records = recordsInstead(failure, scope, request);
+            history.replay(scope, zxid, () -> records.begin(header -> {}));
+            return writing(zxid, out::writeLong);
+        }
+    }
+
+    private Runnable deleted(History history, FoundDeletion found, HistoryRequest request) {
+        try {
+            return writing(
+                    history.collect(found), deleted -> HistoryCodec.writeDeleted(out, deleted, this::flushIfFull));
+        } catch (HistoryException failure) {
+            RecordStream.Encoder records = recordsInstead(failure, found.scope(), request);
+            history.replay(found, () -> records.begin(header -> HistoryCodec.writeFound(header, found)));
+            return () -> {};
+        }
+    }
+
+    /** Rethrows a failure unless the tool can reconstruct the subtree itself. Records are the second choice, because they include every overwritten value. */
+    private RecordStream.Encoder recordsInstead(HistoryException failure, Scope scope, HistoryRequest request) {
+        if (failure.reason() != HistoryException.Reason.TOO_LARGE || !request.acceptsRecords()) {
+            throw failure;
+        }
+        return new RecordStream.Encoder(scope, out, this::flushIfFull);
     }
 
     private static <T> Runnable writing(T result, Consumer<T> writer) {
         return () -> writer.accept(result);
-    }
-
-    private void writeDeleted(DeletedSubtree deleted) {
-        HistoryCodec.writeDeleted(out, deleted, this::flushIfFull);
     }
 
     private void flushIfFull() {
@@ -95,7 +123,7 @@ public final class HistoryResponder {
         }
 
         /** Returns the zxid with which the next page begins, or 0 if this is the last. */
-        long write(HistoryQueries history, String path, HistoryRequest request) {
+        long write(History history, String path, HistoryRequest request) {
             Moment since = request.since();
             if (since != null && request.method() == HistoryRequest.Method.MORE_CHANGES) {
                 // A purge since the previous page may have removed the next transactions.

@@ -38,7 +38,11 @@ public record PastZnode(String path, byte @Nullable [] data, List<Acl> acl, Pers
 
     /** Returns the approximate heap size, including a map entry. */
     public long heapBytes() {
-        long bytes = OVERHEAD_BYTES + 2L * path.length() + dataBytes();
+        return OVERHEAD_BYTES + 2L * path.length() + dataBytes() + heapBytes(acl);
+    }
+
+    static long heapBytes(List<Acl> acl) {
+        long bytes = 0;
         for (Acl entry : acl) {
             bytes += ACL_ENTRY_BYTES + 2L * entry.id().id().length();
         }

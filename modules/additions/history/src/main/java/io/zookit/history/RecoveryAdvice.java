@@ -20,13 +20,21 @@ final class RecoveryAdvice {
 
     /** Counts a write in the subtree if it creates a persistent znode. */
     void observe(Txn write) {
-        if (deletes > 0 && write instanceof Txn.Create create && !create.ephemeral()) {
+        if (deletes > 0 && isPersistentCreate(write)) {
             creates++;
         }
     }
 
+    static boolean isPersistentCreate(Txn write) {
+        return write instanceof Txn.Create create && !create.ephemeral();
+    }
+
     /** Returns the advice for the deletes from a zxid on. */
     String text(String top, long firstZxid) {
+        return text(top, firstZxid, deletes, createsBetweenDeletes);
+    }
+
+    static String text(String top, long firstZxid, long deletes, long createsBetweenDeletes) {
         String quoted = top.matches("[\\w/.-]+") ? top : "'" + top.replace("'", "'\\''") + "'";
         return createsBetweenDeletes > CREATES_MAX
                 ? "Znodes were created and deleted continually, so reverting all " + deletes

@@ -7,10 +7,9 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.wire.LoggedTxn;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,78 +25,64 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A fuzzy snapshot may already contain some effects of the transactions that follow it. Replaying those transactions
  * is safe, because each carries absolute values and a parent's sequence counter never decreases. The state is exact
- * once the replay has reached {@link #newestZxid}.
+ * once the replay has reached {@link Timeline.Base#exactZxid}.
  */
-final class SubtreeState implements SnapshotSink {
+final class SubtreeState implements StateSink {
+    private static final int SHARED_ACLS_MAX = 1_000;
+
     private final Scope scope;
     private final HeapBudget budget;
-    private final Runnable checkpoint;
-    private final NavigableMap<String, PastZnode> znodes = new TreeMap<>();
+
+    /** The order of insertion is close to the order of the paths, which makes sorting them fast. */
+    private final Map<String, PastZnode> znodes = new LinkedHashMap<>();
+
     private final Map<Long, Set<String>> ephemerals = new HashMap<>();
-    private long newestZxid;
+    private final Map<List<Acl>, List<Acl>> sharedAcls = new HashMap<>();
 
     SubtreeState(Scope scope, QueryLimits limits) {
         this.scope = scope;
         this.budget = new HeapBudget(limits);
-        this.checkpoint = limits.checkpoint();
     }
 
-    /** Loads the znodes of a new tree. */
-    void loadEmptyTree() {
-        PersistedStat zero = new PersistedStat(0, 0, 0, 0, 0, 0, 0, EphemeralOwner.PERSISTENT, 0);
-        for (String path : List.of(ZnodePath.ROOT, ZnodePath.ZOOKEEPER, ZnodePath.QUOTA)) {
-            node(path, ByteBuffer.allocate(0), Acl.OPEN_UNSAFE, zero);
-        }
-        node(ZnodePath.CONFIG, ByteBuffer.allocate(0), Acl.READ_UNSAFE, zero);
+    @Nullable
+    PastZnode find(String path) {
+        return znodes.get(path);
     }
 
-    NavigableMap<String, PastZnode> znodes() {
-        return znodes;
+    /** Returns the state, which must be exact at the given zxid. */
+    PastSubtree subtree(long zxid) {
+        NavigableMap<String, PastZnode> sorted = new TreeMap<>(znodes);
+        // The ancestors sort before the path. Move them to their own map.
+        NavigableMap<String, PastZnode> above = sorted.headMap(scope.path(), false);
+        NavigableMap<String, PastZnode> ancestors = new TreeMap<>(above);
+        above.clear();
+        return new PastSubtree(zxid, sorted, ancestors);
     }
 
-    HeapBudget budget() {
-        return budget;
-    }
-
-    /** Returns the zxid of the newest transaction whose effects the snapshot may contain. */
-    long newestZxid() {
-        return newestZxid;
+    /** Charges a znode of this state that the caller keeps after its deletion. */
+    void retain(PastZnode znode) {
+        budget.add(heapBytes(znode));
     }
 
     @Override
-    public void session(long id, int timeoutMillis) {}
-
-    @Override
-    public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        checkpoint.run();
-        // Derive the newest zxid from the stats, because snapshots of old ZooKeeper versions do not record which later
-        // transactions they contain. Skip the config znode, which can be updated without a logged transaction.
-        if (!path.equals(ZnodePath.CONFIG)) {
-            newestZxid = Math.max(newestZxid, Math.max(stat.mzxid(), stat.pzxid()));
-        }
-        if (scope.contains(path)) {
-            byte[] bytes = null;
-            if (data != null) {
-                bytes = new byte[data.remaining()];
-                data.duplicate().get(bytes);
-            }
-            put(new PastZnode(path, bytes, acl, stat));
-        }
+    public void znode(PastZnode znode) {
+        put(new PastZnode(znode.path(), znode.data(), shared(znode.acl()), znode.stat()));
     }
 
     @Override
-    public void mayHoldLater(long zxid) {
-        newestZxid = Math.max(newestZxid, zxid);
+    public void transaction(LoggedTxn logged) {
+        apply(logged, false, change -> {});
     }
 
-    @Override
-    public void end(@Nullable Long digest) {}
-
-    /** Applies a transaction and reports its changes within the scope. */
-    void apply(LoggedTxn logged, Consumer<ZnodeChange> listener) {
+    /**
+     * Applies a transaction and reports its changes within the scope.
+     *
+     * @param isExact false if the fuzzy snapshot may already contain the transaction, so that the previous state is unknown
+     */
+    void apply(LoggedTxn logged, boolean isExact, Consumer<ZnodeChange> listener) {
         TxnHeader header = logged.header();
         if (logged.txn() instanceof Txn.CloseSession close) {
-            closeSession(header, close, listener);
+            closeSession(header, close, isExact, listener);
             return;
         }
         boolean inMulti = logged.txn() instanceof Txn.Multi;
@@ -106,9 +91,9 @@ final class SubtreeState implements SnapshotSink {
             if (scope.contains(path)) {
                 PastZnode before = znodes.get(path);
                 PastZnode after = applyWrite(header, part, before);
-                // The previous state is not exact while the fuzzy snapshot may already contain this transaction.
-                boolean isExact = header.zxid() > newestZxid && !(part instanceof Txn.Create);
-                listener.accept(new ZnodeChange(header, part.type(), inMulti, path, isExact ? before : null, after));
+                boolean knowsBefore = isExact && !(part instanceof Txn.Create);
+                listener.accept(
+                        new ZnodeChange(header, part.type(), inMulti, path, knowsBefore ? before : null, after));
             }
         }
     }
@@ -140,7 +125,7 @@ final class SubtreeState implements SnapshotSink {
         }
         Txn.SetAcl set = (Txn.SetAcl) write;
         PersistedStat stat = with(old, old.cversion(), set.aversion(), old.pzxid());
-        return put(new PastZnode(before.path(), before.data(), set.acl(), stat));
+        return put(new PastZnode(before.path(), before.data(), shared(set.acl()), stat));
     }
 
     private PastZnode create(TxnHeader header, Txn.Create create) {
@@ -158,7 +143,7 @@ final class SubtreeState implements SnapshotSink {
         }
         long time = header.timeMillis();
         PersistedStat stat = new PersistedStat(zxid, zxid, time, time, 0, 0, 0, owner, zxid);
-        return put(new PastZnode(create.path(), create.data(), create.acl(), stat));
+        return put(new PastZnode(create.path(), create.data(), shared(create.acl()), stat));
     }
 
     private void delete(TxnHeader header, String path) {
@@ -173,14 +158,15 @@ final class SubtreeState implements SnapshotSink {
      * Deletes the ephemeral znodes of a closed session. Old logs do not list those znodes in the transaction, so the
      * znodes that the session is known to own are deleted too.
      */
-    private void closeSession(TxnHeader header, Txn.CloseSession close, Consumer<ZnodeChange> listener) {
+    private void closeSession(
+            TxnHeader header, Txn.CloseSession close, boolean isExact, Consumer<ZnodeChange> listener) {
         Set<String> paths = new TreeSet<>(ephemerals.getOrDefault(header.sessionId(), Set.of()));
         List<String> listed = close.paths();
         if (listed != null) {
             listed.stream().filter(scope::contains).forEach(paths::add);
         }
         for (String path : paths) {
-            PastZnode before = header.zxid() > newestZxid ? znodes.get(path) : null;
+            PastZnode before = isExact ? znodes.get(path) : null;
             delete(header, path);
             listener.accept(new ZnodeChange(header, OpCode.CLOSE_SESSION, false, path, before, null));
         }
@@ -205,9 +191,21 @@ final class SubtreeState implements SnapshotSink {
                 pzxid);
     }
 
+    /** Returns one instance for equal ACLs, because most znodes have one of a few. */
+    private List<Acl> shared(List<Acl> acl) {
+        if (sharedAcls.size() < SHARED_ACLS_MAX && sharedAcls.putIfAbsent(acl, acl) == null) {
+            budget.add(PastZnode.heapBytes(acl));
+        }
+        return sharedAcls.getOrDefault(acl, acl);
+    }
+
+    private long heapBytes(PastZnode znode) {
+        return znode.heapBytes() - (sharedAcls.containsKey(znode.acl()) ? PastZnode.heapBytes(znode.acl()) : 0);
+    }
+
     private PastZnode put(PastZnode znode) {
         release(znodes.put(znode.path(), znode));
-        budget.add(znode.heapBytes());
+        retain(znode);
         if (znode.isEphemeral()) {
             ephemerals
                     .computeIfAbsent(znode.stat().ephemeralOwner(), session -> new TreeSet<>())
@@ -219,7 +217,7 @@ final class SubtreeState implements SnapshotSink {
     /** Removes a replaced or deleted znode from the heap budget and from its session's ephemeral znodes. */
     private void release(@Nullable PastZnode znode) {
         if (znode != null) {
-            budget.add(-znode.heapBytes());
+            budget.add(-heapBytes(znode));
             Set<String> owned = ephemerals.get(znode.stat().ephemeralOwner());
             if (owned != null && owned.remove(znode.path()) && owned.isEmpty()) {
                 ephemerals.remove(znode.stat().ephemeralOwner());

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +39,7 @@ final class Timeline {
     }
 
     /** A loaded snapshot. The state is exact once the log has been replayed up to {@link #exactZxid}. */
-    record Base(long zxid, SubtreeState state) {
-        long exactZxid() {
-            return Math.max(zxid, state.newestZxid());
-        }
-    }
+    record Base<T>(long zxid, long exactZxid, T sink) {}
 
     private final SnapshotStore snapshots;
     private final NavigableSet<Long> snapshotZxids;
@@ -149,15 +146,19 @@ final class Timeline {
         return List.copyOf(warnings);
     }
 
-    /** Returns the state of the znodes in a {@link Scope} after the transaction with the given zxid. */
-    SubtreeState stateAt(Scope scope, long zxid) {
+    /**
+     * Passes the records of a scope to a sink, and returns it. They yield the exact state at {@code zxid}, and continue up to {@code lastZxid}.
+     *
+     * @param sinks creates a sink for each snapshot that is tried
+     */
+    <T extends StateSink> T replay(Scope scope, long zxid, long lastZxid, Supplier<T> sinks) {
         Span span = spanOf(zxid);
-        Base base = span == null ? null : newestBase(span, scope, zxid);
+        Base<T> base = span == null ? null : newestBase(span, scope, zxid, sinks);
         if (base == null) {
             throw unreachable("zxid " + Zxid.text(zxid));
         }
-        log.replay(scope, base.zxid(), zxid, txn -> base.state().apply(txn, change -> {}));
-        return base.state();
+        log.replay(scope, base.zxid(), lastZxid, base.sink()::transaction);
+        return base.sink();
     }
 
     /** Fails if transactions between two zxids are missing. */
@@ -186,10 +187,9 @@ final class Timeline {
     }
 
     /** Loads the newest readable snapshot that yields the exact state at a zxid. */
-    @Nullable
-    Base newestBase(Span span, Scope scope, long zxid) {
+    <T extends StateSink> @Nullable Base<T> newestBase(Span span, Scope scope, long zxid, Supplier<T> sinks) {
         for (long candidate : span.bases().headSet(zxid, true).descendingSet()) {
-            Base base = load(candidate, scope);
+            Base<T> base = load(candidate, scope, sinks.get());
             if (base != null && base.exactZxid() <= zxid) {
                 return base;
             }
@@ -198,10 +198,9 @@ final class Timeline {
     }
 
     /** Loads the oldest readable snapshot of a span. */
-    @Nullable
-    Base oldestBase(Span span, Scope scope) {
+    <T extends StateSink> @Nullable Base<T> oldestBase(Span span, Scope scope, Supplier<T> sinks) {
         for (long candidate : span.bases()) {
-            Base base = load(candidate, scope);
+            Base<T> base = load(candidate, scope, sinks.get());
             if (base != null) {
                 return base;
             }
@@ -209,13 +208,13 @@ final class Timeline {
         return null;
     }
 
-    private @Nullable Base load(long zxid, Scope scope) {
-        SubtreeState state = new SubtreeState(scope, limits);
+    private <T extends StateSink> @Nullable Base<T> load(long zxid, Scope scope, T sink) {
+        SnapshotFilter filter = new SnapshotFilter(scope, sink, limits.checkpoint());
         try {
             if (snapshotZxids.contains(zxid)) {
-                snapshots.read(zxid, state);
+                snapshots.read(zxid, filter);
             } else {
-                state.loadEmptyTree();
+                filter.loadEmptyTree();
             }
         } catch (StorageException unreadable) {
             if (!snapshots.zxids().contains(zxid)) {
@@ -224,8 +223,8 @@ final class Timeline {
             warnings.add("Skipped a snapshot: " + unreadable.getMessage());
             return null;
         }
-        newestZxids.put(zxid, state.newestZxid());
-        return new Base(zxid, state);
+        newestZxids.put(zxid, filter.newestZxid());
+        return new Base<>(zxid, Math.max(zxid, filter.newestZxid()), sink);
     }
 
     /**
@@ -234,7 +233,8 @@ final class Timeline {
      */
     private @Nullable Long newestZxidIn(long snapshot) {
         if (!newestZxids.containsKey(snapshot)) {
-            load(snapshot, new Scope("/", false, false));
+            Scope root = new Scope("/", false, false);
+            load(snapshot, root, new DeletionTraces(root));
         }
         return newestZxids.get(snapshot);
     }

@@ -12,13 +12,13 @@ import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.HistoryException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class HistoryTest {
     private static final QueryLimits LIMITS = new QueryLimits(1 << 26, "", () -> {});
+    private static final QueryLimits NO_MEMORY = new QueryLimits(0, "", () -> {});
 
     @Parameter
     String storage = "";
@@ -144,13 +145,15 @@ final class HistoryTest {
 
     private RemoteHistory remote(QueryLimits limits, long pageBytes) {
         return new RemoteHistory(
-                (path, request) -> {
-                    ByteArrayOutputStream response = new ByteArrayOutputStream();
-                    new HistoryResponder(response::writeBytes)
-                            .respond(log.history(log.indexes(), limits), log.zxid, path, request);
-                    return response.toByteArray();
-                },
-                pageBytes);
+                (path, request, response) -> new HistoryResponder(part -> {
+                            // A transport splits a response anywhere.
+                            for (int start = 0; start < part.length; start += 997) {
+                                response.accept(Arrays.copyOfRange(part, start, Math.min(part.length, start + 997)));
+                            }
+                        })
+                        .respond(log.history(log.indexes(), limits), log.zxid, path, request),
+                pageBytes,
+                LIMITS);
     }
 
     /** Returns a result as text, with the data of its znodes instead of the identities of their arrays. */
@@ -207,10 +210,99 @@ final class HistoryTest {
             for (Function<HistoryQueries, Object> query : queries) {
                 assertEquals(describe(query, log.history()), describe(query, remote(LIMITS, 20_000)), "seed " + seed);
             }
+            // These return znodes, which the tool reconstructs if the server lacks the memory.
+            for (Function<HistoryQueries, Object> query : queries.subList(4, queries.size())) {
+                assertEquals(describe(query, log.history()), describe(query, remote(NO_MEMORY, 1)), "seed " + seed);
+            }
         }
         assertFalse(remote(LIMITS, 1).lags());
-        assertFails(HistoryException.Reason.TOO_LARGE, () -> remote(new QueryLimits(50_000, "", () -> {}), 1)
-                .lastDeletion("/gone", null, 1_000));
+    }
+
+    /** Creates and deletes a subtree, with a snapshot in between. Returns the last zxid at which it was complete. */
+    private long createAndDelete(String top, int children) {
+        log.create(top, "top");
+        for (int i = 0; i < children; i++) {
+            log.create(top + "/" + i, "value " + i);
+            if (i == children / 2) {
+                log.snapshot();
+            }
+        }
+        long completeZxid = log.zxid;
+        for (int i = 0; i < children; i++) {
+            log.delete(top + "/" + i);
+        }
+        log.delete(top);
+        return completeZxid;
+    }
+
+    @Test
+    void aServerWithFixedMemoryDoesLinearWorkForLargeSubtrees() {
+        List<Long> stepsPerZnode = new ArrayList<>();
+        for (int children : List.of(500, 5_000)) {
+            String top = "/of-" + children;
+            Moment complete = Moment.ofZxid(createAndDelete(top, children));
+            AtomicLong steps = new AtomicLong();
+            RemoteHistory remote = remote(new QueryLimits(20_000, "", steps::incrementAndGet), 1);
+
+            PastSubtree deleted = remote.lastDeletion(top, null, 1_000).subtree();
+            assertEquals(children + 1, deleted.znodes().size());
+            assertEquals("value 7", data(deleted).get(top + "/7"));
+            assertEquals(data(deleted), data(remote.read(top, true, complete)));
+            stepsPerZnode.add(steps.get() / children);
+        }
+        assertTrue(stepsPerZnode.get(1) < 2 * stepsPerZnode.get(0), stepsPerZnode.toString());
+    }
+
+    @Test
+    void aStreamedDeletionHasTheSameNotes() {
+        log.create("/app", "");
+        createAndDelete("/app/first", 150);
+        log.timeMillis += 60_000;
+        createAndDelete("/app/second", 150);
+        log.delete("/app");
+
+        List<String> notes = log.history().lastDeletion("/app", null, 1_000).notes();
+        assertTrue(notes.get(0).startsWith("Not included: 151 other deletes below /app"), notes.toString());
+        assertEquals(
+                notes, remote(NO_MEMORY, 1).lastDeletion("/app", null, 1_000).notes());
+    }
+
+    @Test
+    void aRequestOfRelease140GetsNoRecords() {
+        createAndDelete("/app", 10);
+        for (QueryLimits limits : List.of(LIMITS, NO_MEMORY)) {
+            RemoteHistory remote = new RemoteHistory(
+                    (path, request, response) -> new HistoryResponder(response)
+                            .respond(
+                                    log.history(null, limits),
+                                    log.zxid,
+                                    path,
+                                    Arrays.copyOf(request, request.length - 1)),
+                    1,
+                    LIMITS);
+            if (limits.equals(LIMITS)) {
+                assertEquals(
+                        11,
+                        remote.lastDeletion("/app", null, 1_000)
+                                .subtree()
+                                .znodes()
+                                .size());
+            } else {
+                assertFails(HistoryException.Reason.TOO_LARGE, () -> remote.lastDeletion("/app", null, 1_000));
+            }
+        }
+    }
+
+    @Test
+    void theToolLimitsItsOwnMemory() {
+        createAndDelete("/app", 10);
+        RemoteHistory remote = new RemoteHistory(
+                (path, request, response) ->
+                        new HistoryResponder(response).respond(log.history(null, NO_MEMORY), log.zxid, path, request),
+                1,
+                new QueryLimits(2_000, "Raise it.", () -> {}));
+        HistoryException refusal = assertThrows(HistoryException.class, () -> remote.lastDeletion("/app", null, 1_000));
+        assertEquals("The subtree needs more than 1 KiB of memory. Raise it.", refusal.getMessage());
     }
 
     /** Logs one random transaction on a path of depth 1 to 3 whose parent exists and is not ephemeral. */

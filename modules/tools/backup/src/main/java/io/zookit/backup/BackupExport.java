@@ -19,9 +19,15 @@ public final class BackupExport {
      * @param zxid the last transaction that the znodes reflect
      * @param znodes a subtree: its root first, and parents before their children
      * @param ancestorAcls the ACL of each ancestor below the root, by path
+     * @param progress runs after each znode
      */
     public static BackupSummary write(
-            Path file, long zxid, long timeMillis, List<SavedZnode> znodes, Map<String, List<Acl>> ancestorAcls)
+            Path file,
+            long zxid,
+            long timeMillis,
+            List<SavedZnode> znodes,
+            Map<String, List<Acl>> ancestorAcls,
+            Runnable progress)
             throws IOException {
         String top = znodes.get(0).path();
         List<List<Acl>> acls = AncestorAcls.pathsAbove(top).stream()
@@ -31,6 +37,7 @@ public final class BackupExport {
         try (BackupWriter writer = new BackupWriter(file, header)) {
             for (SavedZnode znode : znodes) {
                 writer.write(znode);
+                progress.run();
             }
             return writer.finish();
         }

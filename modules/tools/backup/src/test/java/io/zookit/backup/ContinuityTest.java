@@ -231,13 +231,14 @@ class ContinuityTest {
     @Test
     void aRootThatIsNotRestoredIsReportedIfItDiffers() throws IOException {
         znodes.create("/in-use", null, CreateMode.PERSISTENT);
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, Acl.OPEN_UNSAFE, 0)), Map.of());
+        BackupExport.write(
+                file, 0, 0, List.of(SavedZnode.persistent("/", null, Acl.OPEN_UNSAFE, 0)), Map.of(), () -> {});
         assertEquals(List.of(), restore(DEFAULTS).notes());
         writeBackup(0);
         assertOnlyMessageContains(
                 "/ did not get the backup's data", restore(DEFAULTS).notes());
 
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of());
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of(), () -> {});
         assertOnlyMessageContains(
                 "/ did not get the backup's ACL", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
@@ -285,14 +286,14 @@ class ContinuityTest {
     @Test
     void anEmptyTargetKeepsTheRestrictedAclOfItsRoot() throws IOException {
         List<Acl> withoutDelete = List.of(new Acl(Permissions.ALL & ~Permissions.DELETE, Id.ANYONE));
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, withoutDelete, 0)), Map.of());
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, withoutDelete, 0)), Map.of(), () -> {});
         assertEquals(List.of(), restore(DEFAULTS).notes());
         writeBackup(0);
         assertEquals(List.of(), restore(DEFAULTS).notes());
         assertArrayEquals(bytes("data"), znodes.get("/").bytes());
 
         // An open root would get this ACL without a note.
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of());
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of(), () -> {});
         assertOnlyMessageContains(
                 "because it has a restricted one", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
@@ -302,7 +303,7 @@ class ContinuityTest {
     @Test
     void ancestorsThatAreCreatedOpenAreReported() throws IOException {
         znodes.create("/app", null, CreateMode.PERSISTENT);
-        BackupExport.write(file, 0, 0, List.of(znode("/app/a/b/config", 0, 0)), Map.of());
+        BackupExport.write(file, 0, 0, List.of(znode("/app/a/b/config", 0, 0)), Map.of(), () -> {});
         assertOnlyMessageContains("[/app/a, /app/a/b]", restore(DEFAULTS).warnings());
         assertEquals(List.of(), restore(OVERWRITE).warnings());
     }
@@ -330,7 +331,8 @@ class ContinuityTest {
 
     @Test
     void aProtectedSubtreeIsNotRestoredBelowAncestorsWithUnknownAcls() throws IOException {
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/a/config", null, WITHOUT_ADMIN, 0)), Map.of());
+        BackupExport.write(
+                file, 0, 0, List.of(SavedZnode.persistent("/a/config", null, WITHOUT_ADMIN, 0)), Map.of(), () -> {});
         assertRestoreRefused("[/a] do not exist", DEFAULTS);
         assertEquals(List.of("zookeeper"), znodes.children("/"));
         znodes.create("/a", null, CreateMode.PERSISTENT);
@@ -344,7 +346,8 @@ class ContinuityTest {
                 0,
                 0,
                 List.of(znode("/a/config", 0, 0)),
-                Map.of("/a", List.of(new Acl(Permissions.READ, Id.ANYONE))));
+                Map.of("/a", List.of(new Acl(Permissions.READ, Id.ANYONE))),
+                () -> {});
         assertRestoreRefused("cannot create /a/config", DEFAULTS);
         assertEquals(List.of("zookeeper"), znodes.children("/"));
     }

@@ -8,6 +8,8 @@ import io.zookit.wire.MemberQuery;
 import io.zookit.wire.ReloadReportCodec;
 import io.zookit.wire.WireFormatException;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * The Unix domain socket through which a tool sends requests to a server on the same machine. Only the user of the
@@ -79,28 +82,27 @@ public record LocalSocket(Path file) {
     }
 
     /**
-     * Has the server run a query, and returns its output.
+     * Has the server run a query, and passes on each part of its output as it arrives.
      *
      * @throws IOException if the query has failed; the message is a clause with the reason
      */
-    public byte[] run(MemberQuery query) throws IOException {
-        JuteReader response = exchange(query.encode(), 0);
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        try {
+    public void run(MemberQuery query, Consumer<byte[]> output) throws IOException {
+        try (SocketChannel channel = SocketAddresses.use(file, SocketChannel::open)) {
+            Channels.newOutputStream(channel).write(query.encode());
+            DataInputStream response = new DataInputStream(Channels.newInputStream(channel.shutdownOutput()));
             int length;
             while ((length = response.readInt()) >= 0) {
-                output.write(response.readRaw(length));
+                output.accept(response.readNBytes(length));
             }
             if (~length > 0) {
-                throw new IOException(new String(response.readRaw(~length), StandardCharsets.UTF_8));
+                throw new IOException(new String(response.readNBytes(~length), StandardCharsets.UTF_8));
             }
-            return output.toByteArray();
-        } catch (WireFormatException incomplete) {
+        } catch (EOFException incomplete) {
             throw new IOException("it has stopped", incomplete);
         }
     }
 
-    /** @param timeoutMillis how long the server may be silent, or 0 for no limit */
+    /** @param timeoutMillis how long the server may be silent */
     private JuteReader exchange(byte[] request, long timeoutMillis) throws IOException {
         try (SocketChannel channel = SocketAddresses.use(file, SocketChannel::open);
                 Selector selector = Selector.open()) {

@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.model.ReloadReport;
 import io.zookit.operator.ConfigReloader;
+import io.zookit.operator.HistoryJobs;
 import io.zookit.wire.MemberQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -55,9 +57,27 @@ class LocalSocketTest {
         MemberQuery purge = new MemberQuery(MemberQuery.Kind.PURGE, 3);
         assertEquals(
                 "it is starting",
-                assertThrows(IOException.class, () -> socket.run(purge)).getMessage());
+                assertThrows(IOException.class, () -> socket.run(purge, output -> {}))
+                        .getMessage());
         running.close();
         assertFalse(Files.exists(socket.file()));
+    }
+
+    @Test
+    void theOutputOfAQueryArrivesInItsParts() throws IOException {
+        LocalRequests requests = new LocalRequests((dryRun, sessionId) -> ReloadReport.failed(""));
+        LocalSocket socket = new LocalSocket(directory.resolve("s"));
+        requests.listen(socket, Thread::new, running);
+        List<Integer> lengths = List.of(3, 0, 1 << 20);
+        // Only history queries use the storage.
+        requests.enable(
+                HistoryJobs.OMITTED,
+                (query, output) -> lengths.forEach(length -> output.write(new byte[length])),
+                null);
+
+        List<Integer> received = new ArrayList<>();
+        socket.run(new MemberQuery(MemberQuery.Kind.PURGE, 3), part -> received.add(part.length));
+        assertEquals(lengths, received);
     }
 
     @Test

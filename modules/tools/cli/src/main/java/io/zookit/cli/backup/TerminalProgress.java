@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.util.Map;
 
 /** A progress counter that is shown only on a terminal, to keep it out of the output of cron jobs. */
-final class TerminalProgress implements BackupProgress {
+public final class TerminalProgress implements BackupProgress {
     /** Set by the script if standard error is a terminal. */
     private static final String PROPERTY = "zookit.terminal";
 
@@ -15,8 +15,9 @@ final class TerminalProgress implements BackupProgress {
     private final boolean shown;
     private final String what;
     private long next = STEP;
+    private long steps;
 
-    TerminalProgress(PrintWriter err, Map<String, String> properties, String what) {
+    public TerminalProgress(PrintWriter err, Map<String, String> properties, String what) {
         this.err = err;
         this.shown = "true".equals(properties.get(PROPERTY));
         this.what = what;
@@ -36,6 +37,22 @@ final class TerminalProgress implements BackupProgress {
         next = STEP;
         err.println((shown ? "\r" : "") + why + ": restarting from the beginning");
         err.flush();
+    }
+
+    /** Counts one item. */
+    public void step() {
+        if (++steps % (10 * STEP) == 0) {
+            read(steps);
+        }
+    }
+
+    /** Erases the line that {@link #step} has printed, so that other output can follow. */
+    public void erase() {
+        if (next > STEP) {
+            err.print("\r" + " ".repeat((steps + " " + what).length()) + "\r");
+            err.flush();
+            next = STEP;
+        }
     }
 
     /** Ends the progress line, if one was printed. */

@@ -2,8 +2,10 @@ package io.zookit.cli.common;
 
 import io.zookit.server.local.LocalSocket;
 import io.zookit.wire.MemberQuery;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The running server that has a storage open. It reads and purges that storage for the tool. */
 public record LocalServer(DataLocation place, LocalSocket socket) {
@@ -24,8 +26,15 @@ public record LocalServer(DataLocation place, LocalSocket socket) {
 
     /** Returns the output of a query. */
     public byte[] run(MemberQuery query) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        run(query, output::writeBytes);
+        return output.toByteArray();
+    }
+
+    /** Passes on each part of a query's output as it arrives. */
+    public void run(MemberQuery query, Consumer<byte[]> output) {
         try {
-            return socket.run(query);
+            socket.run(query, output);
         } catch (IOException failure) {
             throw new ToolException("The server that uses " + place.text() + " has not completed the request: "
                     + Console.reason(failure) + ".");

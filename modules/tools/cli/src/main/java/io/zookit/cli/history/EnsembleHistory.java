@@ -9,6 +9,7 @@ import io.zookit.health.QueryException;
 import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryRange;
 import io.zookit.history.HistoryText;
+import io.zookit.history.QueryLimits;
 import io.zookit.history.RemoteHistory;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.wire.MemberQuery;
@@ -32,8 +33,12 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
     static final class UnavailableException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        UnavailableException(String message) {
+        /** Whether the message already states what to do. */
+        final boolean hasAdvice;
+
+        UnavailableException(String message, boolean hasAdvice) {
             super(message);
+            this.hasAdvice = hasAdvice;
         }
     }
 
@@ -47,6 +52,7 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
 
     private final EnsembleAccess ensemble;
     private final @Nullable Long requestedMember;
+    private final QueryLimits limits;
     private final PrintWriter err;
     private @Nullable QuerySession session;
     private long member;
@@ -56,9 +62,10 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
     private final Queue<Candidate> fallbacks = new ArrayDeque<>();
 
     /** Creates the object without connecting. */
-    EnsembleHistory(EnsembleAccess ensemble, @Nullable Long requestedMember, PrintWriter err) {
+    EnsembleHistory(EnsembleAccess ensemble, @Nullable Long requestedMember, QueryLimits limits, PrintWriter err) {
         this.ensemble = ensemble;
         this.requestedMember = requestedMember;
+        this.limits = limits;
         this.err = err;
     }
 
@@ -76,12 +83,14 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
             }
             return query(session, query);
         } catch (QueryException failed) {
-            throw new UnavailableException("Cannot read the history of server " + member + ": " + Console.reason(failed)
-                    + (failed.isModuleOmitted() ? "." : ". Repeat the command."));
+            throw new UnavailableException(
+                    "Cannot read the history of server " + member + ": " + Console.reason(failed)
+                            + (failed.isModuleOmitted() ? "." : ". Repeat the command."),
+                    false);
         } catch (ToolException failed) {
             throw failed.exitCode() == ExitCodes.INVALID
                     ? failed
-                    : new UnavailableException(String.valueOf(failed.getMessage()));
+                    : new UnavailableException(String.valueOf(failed.getMessage()), false);
         } catch (InterruptedException interrupted) {
             throw interrupted();
         } finally {
@@ -97,7 +106,7 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
             return result;
         } catch (HistoryException failure) {
             if (failure.reason() == HistoryException.Reason.TOO_LARGE) {
-                throw new UnavailableException(Console.reason(failure) + ".");
+                throw new UnavailableException(Console.reason(failure) + ".", true);
             } else if (failure.reason() != HistoryException.Reason.NOT_FOUND || fallbacks.isEmpty()) {
                 throw failure;
             }
@@ -152,20 +161,22 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
         err.flush();
     }
 
-    private static RemoteHistory history(QuerySession queries, long serverId, long timeoutMillis) {
+    private RemoteHistory history(QuerySession queries, long serverId, long timeoutMillis) {
         return new RemoteHistory(
-                (path, request) -> {
+                (path, request, response) -> {
                     try {
-                        return queries.jobs()
+                        queries.jobs()
                                 .run(
                                         serverId,
                                         new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request),
-                                        timeoutMillis);
+                                        timeoutMillis,
+                                        response);
                     } catch (InterruptedException interrupted) {
                         throw interrupted();
                     }
                 },
-                PAGE_BYTES);
+                PAGE_BYTES,
+                limits);
     }
 
     private static ToolException interrupted() {

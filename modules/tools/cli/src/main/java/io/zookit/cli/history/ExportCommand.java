@@ -3,6 +3,7 @@ package io.zookit.cli.history;
 import io.zookit.backup.BackupExport;
 import io.zookit.backup.BackupSummary;
 import io.zookit.cli.backup.BackupText;
+import io.zookit.cli.backup.TerminalProgress;
 import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
@@ -56,6 +57,7 @@ public final class ExportCommand extends HistoryQueryCommand {
                     path + " was ephemeral, and a backup holds no such znodes. Use the read command.",
                     ExitCodes.FINDINGS);
         }
+        TerminalProgress progress = new TerminalProgress(err(), context().properties(), "znodes written");
         try {
             BackupSummary summary = BackupExport.write(
                     file,
@@ -64,7 +66,9 @@ public final class ExportCommand extends HistoryQueryCommand {
                     znodes.stream().map(PastZnode::saved).toList(),
                     subtree.ancestors().values().stream()
                             .map(PastZnode::saved)
-                            .collect(Collectors.toMap(SavedZnode::path, SavedZnode::acl)));
+                            .collect(Collectors.toMap(SavedZnode::path, SavedZnode::acl)),
+                    progress::step);
+            progress.erase();
             out.println("exported: " + BackupText.of(summary));
         } catch (IOException unwritable) {
             throw new ToolException(file + " cannot be written: " + unwritable);

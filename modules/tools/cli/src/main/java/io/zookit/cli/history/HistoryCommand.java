@@ -69,6 +69,11 @@ public final class HistoryCommand extends HistoryQueryCommand {
     private boolean json;
 
     @Override
+    boolean printsDuringQueries() {
+        return true;
+    }
+
+    @Override
     int run(HistorySource source, PrintWriter out) {
         if (onlyRange) {
             HistoryRange range = source.query(HistoryQueries::range);

@@ -44,7 +44,6 @@ final class HistoryOptions {
     /** The storage plugin that provides the format of the indexes, also for the files of other storages. */
     private static final String INDEX_STORAGE = "mapdb";
 
-    private static final int HEAP_DIVISOR = 2;
     private static final String ADVICE =
             "Specify a running server with --server, or a server's zoo.cfg or data directory with --data.";
 
@@ -65,16 +64,17 @@ final class HistoryOptions {
     private boolean withoutIndex;
 
     /** Runs a query, and then prints its warnings. */
-    <T> T query(ToolContext context, PrintWriter err, Function<HistoryQueries, T> query) {
+    <T> T query(ToolContext context, PrintWriter err, QueryLimits limits, Function<HistoryQueries, T> query) {
         DataLocation location = resolveLocation(context);
         try (Storage storage = location.directory().load()) {
             Optional<StorageArchive> archive = storage.archive();
             if (archive.isEmpty()) {
                 Optional<LocalServer> server = LocalServer.of(location);
                 if (server.isPresent()) {
-                    return run(history(server.get()), err, query);
+                    return run(history(server.get(), limits), err, query);
                 }
-                return StorageCopy.read(location, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
+                return StorageCopy.read(
+                        location, true, copy -> run(StorageAdapters.archive(copy), null, limits, err, query));
             }
             if (!location.directory().hasFolder()
                     && (StorageOwnership.isStandard(location.storage())
@@ -82,27 +82,31 @@ final class HistoryOptions {
                 throw new ToolException(
                         location.text() + " has no data of the storage engine " + location.storage() + ". " + ADVICE);
             }
-            return run(archive.get(), withoutIndex ? null : indexes(context, location, archive.get(), err), err, query);
+            return run(
+                    archive.get(),
+                    withoutIndex ? null : indexes(context, location, archive.get(), err),
+                    limits,
+                    err,
+                    query);
         } finally {
             err.flush();
         }
     }
 
-    private static HistoryQueries history(LocalServer server) {
+    private static HistoryQueries history(LocalServer server, QueryLimits limits) {
         return new RemoteHistory(
-                (path, request) -> server.run(new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request)),
-                EnsembleHistory.PAGE_BYTES);
+                (path, request, response) ->
+                        server.run(new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request), response),
+                EnsembleHistory.PAGE_BYTES,
+                limits);
     }
 
     private static <T> T run(
             StorageArchive archive,
             @Nullable IndexDirectory indexes,
+            QueryLimits limits,
             PrintWriter err,
             Function<HistoryQueries, T> query) {
-        QueryLimits limits = new QueryLimits(
-                Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
-                "Raise ZK_SERVER_HEAP, or choose a smaller subtree.",
-                () -> {});
         T result = run(new History(archive, indexes, Long.MAX_VALUE, limits), err, query);
         if (indexes != null) {
             indexes.failure().ifPresent(failure -> err.println("warning: " + failure + ". Use --index-dir."));

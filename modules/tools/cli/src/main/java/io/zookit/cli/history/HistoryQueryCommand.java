@@ -1,6 +1,7 @@
 package io.zookit.cli.history;
 
 import io.zookit.backup.ConnectionSettings;
+import io.zookit.cli.backup.TerminalProgress;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
@@ -11,6 +12,7 @@ import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.history.HistoryQueries;
 import io.zookit.history.Moment;
+import io.zookit.history.QueryLimits;
 import io.zookit.json.JsonWriter;
 import io.zookit.model.Escapes;
 import io.zookit.spi.storage.HistoryException;
@@ -45,6 +47,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
     private @Nullable Long member;
 
     private @Nullable ConnectionSettings connection;
+    private @Nullable TerminalProgress progress;
 
     /**
      * Runs the command and returns its exit code. It must finish its queries before its first write, because it is run again with local files if the
@@ -81,7 +84,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
             throw new ToolException(
                     "--server excludes local files, such as those of --data or of a shadow.", ExitCodes.INVALID);
         }
-        return run(new LocalHistory(), out);
+        return runWithProgress(new LocalHistory(), out);
     }
 
     /** Returns whether the command also writes to the servers. It may then take the history from local files. */
@@ -94,17 +97,54 @@ abstract class HistoryQueryCommand extends ToolCommand {
         return false;
     }
 
+    /** Returns whether the command prints during its queries, so that a line of progress would disturb its output. */
+    boolean printsDuringQueries() {
+        return false;
+    }
+
+    private int runWithProgress(HistorySource source, PrintWriter out) throws IOException {
+        return run(
+                new HistorySource() {
+                    @Override
+                    public <T> T query(Function<HistoryQueries, T> query) {
+                        return source.query(history -> {
+                            try {
+                                return query.apply(history);
+                            } finally {
+                                progress().erase();
+                            }
+                        });
+                    }
+                },
+                out);
+    }
+
+    private TerminalProgress progress() {
+        if (progress == null) {
+            progress = new TerminalProgress(err(), context().properties(), "records read");
+        }
+        return progress;
+    }
+
+    /** Leaves a third of the heap for writing the subtree, and for the garbage collector. */
+    private QueryLimits limits() {
+        return new QueryLimits(
+                Runtime.getRuntime().maxMemory() / 3 * 2,
+                "Raise the tool's heap with ZK_SERVER_HEAP, or choose a smaller subtree.",
+                printsDuringQueries() ? () -> {} : progress()::step);
+    }
+
     private final class LocalHistory implements HistorySource {
         @Override
         public <T> T query(Function<HistoryQueries, T> query) {
-            return files.query(context(), err(), query);
+            return files.query(context(), err(), limits(), query);
         }
     }
 
     /** Runs the command with the ensemble's history, or again with local files if that is unavailable. */
     private int runRemotely(PrintWriter out) throws IOException {
         try (EnsembleHistory remote = openEnsemble()) {
-            int exitCode = run(remote, out);
+            int exitCode = runWithProgress(remote, out);
             if (remote.lags() && !checksLag()) {
                 err().println("warning: The log of that member lacks the newest changes. Its disk may be stalled.");
                 return Math.max(exitCode, ExitCodes.FINDINGS);
@@ -114,14 +154,17 @@ abstract class HistoryQueryCommand extends ToolCommand {
             err().println(failure.getMessage() + " Reading the history in "
                     + localFallback(failure).text() + " instead.");
             err().flush();
-            return run(new LocalHistory(), out);
+            return runWithProgress(new LocalHistory(), out);
         }
     }
 
     private EnsembleHistory openEnsemble() {
         try {
             return new EnsembleHistory(
-                    new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO), member, err());
+                    new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO),
+                    member,
+                    limits(),
+                    err());
         } catch (IllegalArgumentException invalid) {
             throw new ToolException(String.valueOf(invalid.getMessage()), ExitCodes.INVALID);
         }
@@ -133,7 +176,8 @@ abstract class HistoryQueryCommand extends ToolCommand {
      * @throws ToolException if there is no fallback
      */
     private DataLocation localFallback(EnsembleHistory.UnavailableException failure) {
-        String hint = writes() ? " To read the history from a member's files instead, add --data." : "";
+        String hint =
+                writes() && !failure.hasAdvice ? " To read the history from a member's files instead, add --data." : "";
         return files.localData(context())
                 .filter(place -> writes() && member == null)
                 .filter(place -> LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))

@@ -1,6 +1,7 @@
 package io.zookit.cli.history;
 
 import io.zookit.backup.RestoreTarget;
+import io.zookit.cli.backup.TerminalProgress;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.history.DeletedSubtree;
@@ -102,8 +103,9 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         }
         SubtreeRecovery recovery =
                 new SubtreeRecovery(session, subtree.source(margins.version()), mode, margins.counter());
-        Report plan = printingReport(action -> verbose || !isKept(action), out);
-        List<String> notes = recovery.run(true, plan);
+        TerminalProgress checked = new TerminalProgress(err(), context().properties(), "znodes checked");
+        Report plan = printingReport(action -> verbose || !isKept(action), checked, out);
+        List<String> notes = run(recovery, true, plan, checked);
         boolean skipsPrompt = yes && !dryRun;
         out.println((skipsPrompt ? "Writing to " : "Dry run on ") + servers() + ": "
                 + summary(plan, "to create", "to update", "to delete"));
@@ -122,14 +124,24 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             }
         }
         // Run even without changes, because an interrupted run may have left the sequence counters too low.
-        Report done = printingReport(action -> !isKept(action) && !action.isChange(), out);
-        notes = recovery.run(false, done);
+        TerminalProgress written = new TerminalProgress(err(), context().properties(), "znodes written");
+        Report done = printingReport(action -> !isKept(action) && !action.isChange(), written, out);
+        notes = run(recovery, false, done, written);
         out.println(
                 plan.changes() + done.changes() == 0 && notes.isEmpty()
                         ? "Nothing to restore."
                         : "Restored: " + summary(done, "created", "updated", "deleted"));
         recovery.warnings().forEach(warning -> out.println("warning: " + HistoryText.printable(warning)));
         return printNotes(notes, out);
+    }
+
+    private static List<String> run(
+            SubtreeRecovery recovery, boolean dryRun, Report report, TerminalProgress progress) {
+        try {
+            return recovery.run(dryRun, report);
+        } finally {
+            progress.erase();
+        }
     }
 
     private static int printNotes(List<String> notes, PrintWriter out) {
@@ -142,18 +154,19 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     }
 
     /** Returns a report that prints the first znodes with a selected action. */
-    private Report printingReport(Predicate<Action> selected, PrintWriter out) {
+    private Report printingReport(Predicate<Action> selected, TerminalProgress progress, PrintWriter out) {
         AtomicLong listed = new AtomicLong();
         return new Report((action, path) -> {
-            if (!selected.test(action)) {
+            progress.step();
+            if (!selected.test(action) || (!verbose && listed.incrementAndGet() > LISTED_MAX + 1)) {
                 return;
             }
-            if (verbose || listed.incrementAndGet() <= LISTED_MAX) {
-                out.println("  " + action.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " "
-                        + HistoryText.printable(path));
-            } else if (listed.get() == LISTED_MAX + 1) {
-                out.println("  ... (--verbose lists all)");
-            }
+            progress.erase();
+            out.println(
+                    listed.get() > LISTED_MAX
+                            ? "  ... (--verbose lists all)"
+                            : "  " + action.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " "
+                                    + HistoryText.printable(path));
         });
     }
 
