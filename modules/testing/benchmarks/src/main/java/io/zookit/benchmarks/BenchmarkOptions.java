@@ -63,6 +63,7 @@ record BenchmarkOptions(
               --counts             allocated bytes, system calls and context switches per request, classes at startup and idle wakeups
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
               --old-directory      startup, idle CPU time and the first purge with 10,000 snapshots and log files
+              --tools              CPU time of backup, restore, export and undelete with a tree of --znodes
               --comeback           the time until all clients of a killed leader are served by the other two servers
               --sessions           short for --all --only sessions,watches
               --large              restart, new follower, snapshots, heap and crash recovery with a tree of --znodes and --shape.
@@ -135,6 +136,7 @@ record BenchmarkOptions(
         COUNTS,
         START,
         OLD_DIRECTORY,
+        TOOLS,
         COMEBACK,
         GROWTH,
         LARGE,
@@ -197,6 +199,7 @@ record BenchmarkOptions(
                 case "--counts" -> mode = Mode.COUNTS;
                 case "--start" -> mode = Mode.START;
                 case "--old-directory" -> mode = Mode.OLD_DIRECTORY;
+                case "--tools" -> mode = Mode.TOOLS;
                 case "--comeback" -> mode = Mode.COMEBACK;
                 case "--sessions" -> {
                     mode = Mode.ALL;

@@ -53,6 +53,7 @@ final class Main {
                     case COUNTS -> new CountsTrial(options, java, System.err).run();
                     case START -> new StartTrial(options, System.err).run();
                     case OLD_DIRECTORY -> new OldDirectoryTrial(options, System.err).run();
+                    case TOOLS -> new ToolTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();
                     case LARGE -> new LargeTreeTrial(options, java, System.err).run();
                     case CAPACITY -> capacity(options);
