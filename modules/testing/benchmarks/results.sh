@@ -42,25 +42,6 @@ capacity() {
     ./compare.sh "${options[@]}" --heaps 1024 --only values:7200
 }
 
-# Loads a local ensemble directly and through its gateway. The first load of each is the warm-up.
-gateway() (
-  cluster=(../../../assembly/target/zookit/bin/zkCluster.sh)
-  directory=target/gateway-cluster
-  rm -rf "$directory"
-  trap '"${cluster[@]}" stop --dir "$directory" >&2' EXIT
-  ZK_SERVER_HEAP=2048 "${cluster[@]}" start --dir "$directory" --gateway-port 12180 \
-    --client-port 12181 --quorum-port 12888 --election-port 13888 --admin-port 18080 >&2 || exit
-  pids="$(awk 1 "$directory"/*/*.pid | paste -sd, -)"
-  load() {
-    ./compare.sh --load --only get-100,set-100 --pids "$pids" --ports "$@"
-  }
-  load 12180 --rounds 1 --seconds 15 >&2 && through="$(load 12180 --rounds 5 --seconds 1)" || exit
-  load 12181,12182,12183 --rounds 1 --seconds 8 >&2 && direct="$(load 12181,12182,12183 --rounds 5 --seconds 1)" || exit
-  printf '%s\n' "| workload | figure | ratio to direct |" "|---|---|---:|"
-  paste -d '' <(echo "$through") <(echo "$direct") | tail -n +3 |
-    awk -F'|' '{ gsub(/[,*]/, "", $4); gsub(/[,*]/, "", $8); printf "|%s|%s| %.2f |\n", $2, $3, $4 / $8 }'
-)
-
 # A workload has absolute figures in only one table, so the others keep their ratios.
 measure() {
   case "$1" in
@@ -77,6 +58,7 @@ measure() {
     large-trees) ./compare.sh --large --znodes 5000000 --java -Xmx4g --servers zookit,apache --only restart:1,heap:1,crash:1 --seconds 10 ;;
     old-directories) ./compare.sh --old-directory --rounds 3 --seconds 3 --warm-up 3 ;;
     etcd) ./compare.sh --etcd --servers zookit | columns 1 2 4 5 ;;
+    gateway) ./compare.sh --all --servers zookit+gateway,zookit,apache --only get-100@3,set-100@3 | columns 1 2 6 7 ;;
     *) "$1" ;;
   esac
 }

@@ -77,10 +77,10 @@ record BenchmarkOptions(
               --tls-profile        the same over TLS
 
             Options:
-              --only LIST          scenarios: get-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
+              --only LIST          scenarios: get-100, digest-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
                                    (value bytes, then connections x requests in flight). --all, --delays, --load and the profiles also
                                    accept sessions, new-session, resumed-session, sync-get, watches, children-N, discovery,
-                                   curator-lock, curator-cache, shared-session, and
+                                   paused-get, paused-set, curator-lock, curator-cache, shared-session, and
                                    get-in-N, set-in-N, create-in-N, delete-in-N and list-in-N (directories of N children); the
                                    suffix @3 selects three servers, and the prefix tls- mutual TLS. --all also accepts the prefix
                                    cold- (after tls-), restart@3, failover@3, comeback@3, and the groups targets, basics, clients,
@@ -98,7 +98,7 @@ record BenchmarkOptions(
                                    idle time before --footprint measures (30) or --old-directory does (10)
               --servers LIST       zookit, apache, null, zookit-files (the storage of a migrated member), apache-netty (Netty
                                    transport), and names defined below (zookit,apache; with --all also null; with --growth,
-                                   --large and the profiles only zookit)
+                                   --large and the profiles only zookit). NAME+gateway connects through the gateway of a Zookit server
               --server NAME=CMD    defines a server; {config}, {directory} and {port} are replaced, and CMD must exec the server
               --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
               --set [NAME:]KEY=VALUE    sets a configuration key of all servers, or of the named one; repeatable
@@ -368,8 +368,9 @@ record BenchmarkOptions(
         List<ServerCommand> further = new ArrayList<>(commands);
         distributions.forEach(definition -> further.add(distribution(definition, java, javaOptions)));
         List<ServerCommand> servers = new ArrayList<>();
-        for (String name : values.getOrDefault("--servers", standard).split(",", -1)) {
-            servers.add(
+        for (String title : values.getOrDefault("--servers", standard).split(",", -1)) {
+            String name = title.replace(ServerCommand.GATEWAY_SUFFIX, "");
+            ServerCommand server =
                     switch (name) {
                         case ServerCommand.ZOOKIT ->
                             ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions);
@@ -391,7 +392,11 @@ record BenchmarkOptions(
                                     .findFirst()
                                     .orElseThrow(() -> new IllegalArgumentException(
                                             "there is no server '%s': name it with --server".formatted(name)));
-                    });
+                    };
+            if (!name.equals(title) && !server.isZookit()) {
+                throw new IllegalArgumentException(name + " has no gateway");
+            }
+            servers.add(server.named(title));
         }
         return List.copyOf(servers);
     }

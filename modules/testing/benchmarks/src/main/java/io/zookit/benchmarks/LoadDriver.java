@@ -152,6 +152,9 @@ public final class LoadDriver implements AutoCloseable {
                 socket.create(LoadPaths.ROOT);
             }
             socket.create(LoadPaths.directory(number));
+            if (workload == Workload.DIGEST) {
+                DigestAcl.protect(socket, number, znodesOfConnection.apply(number));
+            }
             connections.add(new LoadConnection(
                     socket,
                     selector,

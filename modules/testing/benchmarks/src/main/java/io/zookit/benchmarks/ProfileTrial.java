@@ -82,10 +82,12 @@ final class ProfileTrial {
         StringBuilder text = new StringBuilder("%n## %s, %s: %,.0f op/s, %.2f CPU us/op while profiled%n"
                 .formatted(servers.name(), load.title(), result.throughput(), result.serverCpuMicros()));
         int size = recordings.size();
-        int leader = servers instanceof ServerGroup ensemble && size > 1 ? ensemble.leader() : 0;
+        int members = servers instanceof ServerGroup group ? group.servers().size() : size;
+        int leader = servers instanceof ServerGroup ensemble && members > 1 ? ensemble.leader() : 0;
         for (int place = 0; place < size; place++) {
             if (size > 1) {
-                text.append("%n### %s%n".formatted(place == leader ? "leader" : "follower"));
+                text.append(
+                        "%n### %s%n".formatted(place == leader ? "leader" : place < members ? "follower" : "gateway"));
             }
             text.append("%n".formatted()).append(recordings.get(place).report(result.operations()));
         }

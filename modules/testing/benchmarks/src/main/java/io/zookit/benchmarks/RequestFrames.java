@@ -25,7 +25,10 @@ final class RequestFrames {
     private static final int NO_OPERATION = -1;
     private static final int NO_ERROR_YET = -1;
     private static final int CLOSE_SESSION = -11;
+    private static final int SET_ACL = 7;
     private static final int SYNC = 9;
+    private static final int AUTH = 100;
+    private static final int AUTH_XID = -4;
     private static final int PING = 11;
     private static final int PING_XID = -2;
     private static final int GET_CHILDREN2 = 12;
@@ -57,6 +60,22 @@ final class RequestFrames {
         return seal(ByteBuffer.allocate(16).position(4).putInt(PING_XID).putInt(PING));
     }
 
+    /** Encodes an auth packet of the {@code digest} scheme. */
+    static ByteBuffer digestLogin(String credentials) {
+        int type = 0;
+        ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(XID_OFFSET);
+        return seal(putText(putText(frame.putInt(AUTH_XID).putInt(AUTH).putInt(type), "digest"), credentials));
+    }
+
+    /** Encodes a {@code setACL} that gives all permissions to each {@code digest} id, with xid 0. */
+    static ByteBuffer setDigestAcl(String path, List<String> ids) {
+        ByteBuffer frame =
+                ByteBuffer.allocate(ROOM_BESIDE_VALUE * (1 + ids.size())).position(OPERATION_OFFSET);
+        putText(frame.putInt(SET_ACL), path).putInt(ids.size());
+        ids.forEach(id -> putText(putText(frame.putInt(ALL_PERMISSIONS), "digest"), id));
+        return seal(frame.putInt(ANY_VERSION));
+    }
+
     /** Encodes a {@code sync}, with xid 0. */
     static ByteBuffer sync(String path) {
         ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(OPERATION_OFFSET);
@@ -77,7 +96,7 @@ final class RequestFrames {
         frame.putInt(xid).putInt(workload.operation());
         putText(frame, path);
         switch (workload) {
-            case GET, EXISTS -> {
+            case GET, DIGEST, EXISTS -> {
                 byte noWatch = 0;
                 frame.put(noWatch);
             }

@@ -67,7 +67,8 @@ public record Scenario(Workload workload, int valueBytes, int connections, int i
             }
         }
         throw new IllegalArgumentException(
-                "'%s' is no workload: get, set, create, exists, mixed, sequential and multi are".formatted(name));
+                "'%s' is no workload: get, digest, set, create, exists, mixed, sequential and multi are"
+                        .formatted(name));
     }
 
     /** Parses a comma-separated list. */

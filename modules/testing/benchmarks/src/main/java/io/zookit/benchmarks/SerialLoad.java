@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The loads in which one client repeats an operation of several steps, and waits for each.
@@ -13,6 +14,9 @@ import java.util.List;
  * @param measured the length of the window
  */
 record SerialLoad(LoadTarget target, Duration leadIn, Duration measured) {
+    private static final Duration PAUSE = Duration.ofMillis(1);
+    private static final int PAUSED_VALUE_BYTES = 100;
+
     @FunctionalInterface
     private interface Operation {
         void run(long number) throws IOException;
@@ -25,6 +29,19 @@ record SerialLoad(LoadTarget target, Duration leadIn, Duration measured) {
                 socket.call(RequestFrames.sync("/"));
                 socket.call(RequestFrames.of(Workload.GET, 0, "/", 0));
             });
+            socket.call(RequestFrames.closeSession(0));
+            return result;
+        }
+    }
+
+    /** An operation is one request for 100 bytes. The client pauses between them, as a script does, so the server goes idle. */
+    LoadResult withPauses(InetSocketAddress server, Workload workload) throws IOException {
+        String path = "/paused";
+        try (ClientSocket socket = ClientSocket.open(server)) {
+            socket.call(RequestFrames.of(Workload.CREATE, 0, path, PAUSED_VALUE_BYTES));
+            LoadResult result =
+                    measure(number -> socket.call(RequestFrames.of(workload, 0, path, PAUSED_VALUE_BYTES)), PAUSE);
+            socket.delete(path);
             socket.call(RequestFrames.closeSession(0));
             return result;
         }
@@ -54,13 +71,17 @@ record SerialLoad(LoadTarget target, Duration leadIn, Duration measured) {
     }
 
     private LoadResult measure(Operation operation) throws IOException {
-        long leadInOperations = repeat(operation, 0, leadIn).total();
+        return measure(operation, Duration.ZERO);
+    }
+
+    private LoadResult measure(Operation operation, Duration pause) throws IOException {
+        long leadInOperations = repeat(operation, 0, leadIn, pause).total();
         LoadMark begin = LoadMark.now(target.processes());
-        LatencyHistogram latencies = repeat(operation, leadInOperations, measured);
+        LatencyHistogram latencies = repeat(operation, leadInOperations, measured, pause);
         return LoadMark.now(target.processes()).since(begin, latencies.total()).result(latencies);
     }
 
-    private static LatencyHistogram repeat(Operation operation, long firstNumber, Duration duration)
+    private static LatencyHistogram repeat(Operation operation, long firstNumber, Duration duration, Duration pause)
             throws IOException {
         LatencyHistogram latencies = new LatencyHistogram();
         long end = System.nanoTime() + duration.toNanos();
@@ -68,6 +89,7 @@ record SerialLoad(LoadTarget target, Duration leadIn, Duration measured) {
             long began = System.nanoTime();
             operation.run(firstNumber + latencies.total());
             latencies.add(System.nanoTime() - began);
+            LockSupport.parkNanos(pause.toNanos());
         } while (System.nanoTime() - end < 0);
         return latencies;
     }

@@ -23,6 +23,9 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
     static final String NULL = "null";
     static final String ZOOKIT = "zookit";
 
+    /** Ends the name of a Zookit distribution whose clients connect through its gateway. */
+    static final String GATEWAY_SUFFIX = "+gateway";
+
     /** Makes defensive copies. */
     ServerCommand {
         words = List.copyOf(words);

@@ -21,6 +21,7 @@ final class ServerGroup implements LoadTarget {
     private final ServerCommand command;
     private final List<ServerResources> sites = new ArrayList<>();
     private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
+    private @Nullable ServerGroup gateway;
 
     private ServerGroup(ServerCommand command) {
         this.command = command;
@@ -74,11 +75,20 @@ final class ServerGroup implements LoadTarget {
             for (ServerProcess server : group.servers) {
                 server.awaitSession();
             }
+            if (command.name().endsWith(ServerCommand.GATEWAY_SUFFIX)) {
+                group.startGateway(parent);
+            }
             return group;
         } catch (IOException | InterruptedException failure) {
             group.close();
             throw failure;
         }
+    }
+
+    private void startGateway(Path parent) throws IOException, InterruptedException {
+        String members = addresses().stream().map(ServerResources::text).collect(Collectors.joining(","));
+        ServerCommand script = command.script("zkGateway.sh", "--servers", members, "--port", "{port}");
+        gateway = start(script.named("gateway"), parent, 1);
     }
 
     /** Returns the index of the leader. */
@@ -161,12 +171,19 @@ final class ServerGroup implements LoadTarget {
 
     @Override
     public List<InetSocketAddress> addresses() {
-        return sites.stream().map(ServerResources::address).toList();
+        return gateway != null
+                ? gateway.addresses()
+                : sites.stream().map(ServerResources::address).toList();
     }
 
     @Override
     public List<Long> processes() {
-        return servers.stream().map(ServerProcess::id).toList();
+        List<Long> processes =
+                new ArrayList<>(servers.stream().map(ServerProcess::id).toList());
+        if (gateway != null) {
+            processes.addAll(gateway.processes());
+        }
+        return processes;
     }
 
     @Override
@@ -181,6 +198,9 @@ final class ServerGroup implements LoadTarget {
 
     @Override
     public void close() {
+        if (gateway != null) {
+            gateway.close();
+        }
         close(servers, sites);
     }
 

@@ -164,6 +164,8 @@ record SummaryRow(
                         "sync and get, one in flight",
                         (target, measured) -> new SerialLoad(target, leadIn, measured).syncAndRead(follower(target)),
                         RATE);
+            case "paused-get" -> withPauses(Workload.GET, leadIn);
+            case "paused-set" -> withPauses(Workload.SET, leadIn);
             case "comeback" ->
                 warm(
                         "3,000 clients of a killed follower are back",
@@ -212,6 +214,13 @@ record SummaryRow(
         };
     }
 
+    private static SummaryRow withPauses(Workload workload, Duration leadIn) {
+        return warm(
+                workload.name().toLowerCase(Locale.ROOT) + " 100 B, with pauses",
+                (target, measured) -> new SerialLoad(target, leadIn, measured).withPauses(follower(target), workload),
+                List.of(Figure.P50, Figure.CPU));
+    }
+
     private static SummaryRow scenario(Scenario scenario, Duration leadIn) {
         boolean isSerial = scenario.connections() * scenario.inFlight() == 1;
         return warm(
@@ -255,12 +264,13 @@ record SummaryRow(
         return new SummaryRow(name, title, ENSEMBLE_SIZE, kind, null, List.of(Figure.MILLIS));
     }
 
-    /** Returns whether the named server can run this row. The null server has no tree, sessions, {@code sync} or TLS. */
+    /** Returns whether the named server can run this row. The null server has no tree, sessions, ACLs, {@code sync} or TLS. */
     boolean runsOn(String server) {
         return !server.equals(ServerCommand.NULL)
                 || !(window instanceof ClientLoad
                         || COMEBACK.equals(window)
                         || name.contains("sync-get")
+                        || name.contains("digest-")
                         || isSecure());
     }
 

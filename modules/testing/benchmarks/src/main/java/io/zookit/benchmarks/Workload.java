@@ -4,6 +4,8 @@ package io.zookit.benchmarks;
 public enum Workload {
     /** Reads the data of a znode. */
     GET(4),
+    /** Reads the data of a znode that has a {@link DigestAcl}. */
+    DIGEST(4),
 
     /** Replaces the data of a znode, whatever its version. */
     SET(5),
@@ -71,7 +73,7 @@ public enum Workload {
     /** Returns the body length of a successful response. */
     int replyBodyBytes(int valueBytes) {
         return switch (this) {
-            case GET -> 4 + valueBytes + STAT_BYTES;
+            case GET, DIGEST -> 4 + valueBytes + STAT_BYTES;
             case SET, EXISTS -> STAT_BYTES;
             case CREATE, SEQUENTIAL -> 4 + LoadPaths.ZNODE_BYTES;
             case MULTI -> MULTI_ZNODES * (MULTI_HEADER_BYTES + STAT_BYTES) + MULTI_HEADER_BYTES;

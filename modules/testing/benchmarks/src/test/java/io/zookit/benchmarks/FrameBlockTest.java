@@ -96,7 +96,7 @@ class FrameBlockTest {
             assertEquals("/a", frame.readRequiredString());
             int expected =
                     switch (workload) {
-                        case GET, EXISTS -> 1;
+                        case GET, DIGEST, EXISTS -> 1;
                         case DELETE -> 4;
                         case SET -> 4 + 3 + 4;
                         case CREATE, SEQUENTIAL -> 4 + 3 + 4 + 4 + (4 + 5) + (4 + 6) + 4;
