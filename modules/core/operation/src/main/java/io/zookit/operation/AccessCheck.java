@@ -42,6 +42,9 @@ public final class AccessCheck {
     /** The work that each checked ACL entry adds to the limit. A check that costs more than this is cached. */
     private static final int ENTRY_ALLOWANCE_UNITS = 128;
 
+    /** The work of a request before it caches results. Most requests make one check, and would not use the cache. */
+    private static final int UNCACHED_UNITS = 1_024;
+
     private static final long UNITS_MAX = 10_000_000;
     private static final int LOGGED_CHARACTERS_MAX = 200;
 
@@ -200,7 +203,7 @@ public final class AccessCheck {
             exhausted = !spend(unitsSpent - spentBefore);
             return allowed && !exhausted;
         }
-        if (unitsSpent - spentBefore > ENTRY_ALLOWANCE_UNITS) {
+        if (unitsSpent - spentBefore > ENTRY_ALLOWANCE_UNITS && unitsSpent > UNCACHED_UNITS) {
             if (cachedResults == null) {
                 cachedResults = new IdentityHashMap<>();
             }

@@ -69,11 +69,24 @@ final class DigestScheme implements AuthScheme {
         return colon >= 0 && colon == parts.lastIndexOf(':');
     }
 
-    /** Compares in constant time, so that timing does not reveal how much of a hash is correct. */
+    /** Compares the hashes in constant time, so that timing does not reveal how much of one is correct. The user name is no secret. */
     @Override
     public boolean matches(String identity, String expression) {
-        return MessageDigest.isEqual(
-                identity.getBytes(StandardCharsets.UTF_8), expression.getBytes(StandardCharsets.UTF_8));
+        if (identity.length() != expression.length()) {
+            return false;
+        }
+        int hashStart = expression.indexOf(':') + 1;
+        // The names in one ACL often have a common prefix.
+        for (int i = hashStart - 1; i >= 0; i--) {
+            if (identity.charAt(i) != expression.charAt(i)) {
+                return false;
+            }
+        }
+        int difference = 0;
+        for (int i = hashStart; i < expression.length(); i++) {
+            difference |= identity.charAt(i) ^ expression.charAt(i);
+        }
+        return difference == 0;
     }
 
     /** Returns true, because the identity shows that the client knows the password. */

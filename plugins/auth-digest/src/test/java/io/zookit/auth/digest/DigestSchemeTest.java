@@ -49,6 +49,20 @@ class DigestSchemeTest extends AuthSchemeContract {
     }
 
     @Test
+    void everyCharacterOfAnIdentityIsCompared() {
+        AuthScheme scheme = scheme(Map.of());
+        String id = identity(scheme, "user:password");
+
+        for (int i = 0; i < id.length(); i++) {
+            for (int bit : new int[] {0x01, 0x100}) {
+                String changed = id.substring(0, i) + (char) (id.charAt(i) ^ bit) + id.substring(i + 1);
+                assertFalse(scheme.matches(changed, id), changed);
+                assertFalse(scheme.matches(id, changed), changed);
+            }
+        }
+    }
+
+    @Test
     void binaryCredentialsStillHaveOneIdentity() {
         AuthScheme scheme = scheme(Map.of());
         byte[] latin = "user:\u00e4".getBytes(StandardCharsets.ISO_8859_1);
