@@ -66,7 +66,9 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
             WriteOperation<B> operation, int xid, ByteBuffer bytes, long receivedNanos, boolean forwarded) {
         int length = bytes.remaining();
         byte[] undecoded = forwarded ? copy(bytes) : null;
-        JuteReader reader = WriteRequest.defersData(undecoded) ? JuteReader.skippingData(bytes) : new JuteReader(bytes);
+        JuteReader reader = WriteRequest.defersData(operation.code(), undecoded)
+                ? JuteReader.skippingData(bytes)
+                : new JuteReader(bytes);
         return new WriteRequest<>(operation, body(operation, reader), xid, receivedNanos, length, undecoded);
     }
 

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  * A request that produces a transaction.
  *
  * <p>A large request that keeps its raw bytes for forwarding has no znode data in its {@link #body} until it is prepared. A
- * learner thus holds that data once instead of twice.
+ * learner thus copies and holds that data once instead of twice.
  *
  * @param <B> the type of the body
  */
 public final class WriteRequest<B extends RequestBody> extends Request {
-    private static final int DEFERRED_BYTES_MIN = 1 << 20;
+    private static final int DEFERRED_BYTES_MIN = 16 << 10;
+
+    /** A multi may consist of many short parts, which the leader would decode twice. */
+    private static final int DEFERRED_MULTI_BYTES_MIN = 1 << 20;
 
     private final WriteOperation<B> operation;
     private @Nullable B body;
@@ -36,8 +39,9 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         this.body = body;
     }
 
-    static boolean defersData(byte @Nullable [] undecoded) {
-        return undecoded != null && undecoded.length >= DEFERRED_BYTES_MIN;
+    static boolean defersData(OpCode code, byte @Nullable [] undecoded) {
+        return undecoded != null
+                && undecoded.length >= (code == OpCode.MULTI ? DEFERRED_MULTI_BYTES_MIN : DEFERRED_BYTES_MIN);
     }
 
     @Override
@@ -58,7 +62,7 @@ public final class WriteRequest<B extends RequestBody> extends Request {
     /** Validates the request and returns its transaction, with {@link WriteOperation#prepare}. */
     public Txn prepare(PrepareContext context) {
         byte[] raw = undecoded();
-        if (raw != null && defersData(raw)) {
+        if (raw != null && defersData(code(), raw)) {
             body = body(operation, JuteReader.of(raw));
         }
         return body == null ? Rejection.of(ErrorCode.MARSHALLING_ERROR) : operation.prepare(body, context);
