@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class UsageSamples {
     private static final int SAMPLES_PER_SECOND = 2_000;
+    /** Every request of this size is counted. A few of them can dominate the rankings by bytes, and counting adds little to their cost. */
+    private static final int COUNTED_BYTES_MIN = 64 << 10;
+
     private static final int TRACKED_ZNODES = 64;
     private static final int SUBTREE_DEPTH_MAX = 6;
     /** The length of the suffix of a sequential znode. */
@@ -60,7 +63,7 @@ final class UsageSamples {
      * @param bytes the total size of the request and its response
      */
     void answered(Caller caller, PeerFacts peer, @Nullable RequestBody request, long bytes, long nowNanos) {
-        int weight = sampling.next(nowNanos);
+        int weight = bytes >= COUNTED_BYTES_MIN ? 1 : sampling.next(nowNanos);
         if (weight == 0) {
             return;
         }

@@ -19,10 +19,10 @@ class UsageTest {
         long nanos = -1_000 * SECOND;
         AdaptiveSampler sampling = new AdaptiveSampler(1_000, nanos);
         long rare = 0;
-        for (int i = 0; i < 500; i++, nanos += SECOND / 100) {
-            rare += sampling.next(nanos);
+        for (int i = 0; i < 1_500; i++, nanos += SECOND / 25) {
+            rare += sampling.next(nanos) == 1 ? 1 : 0;
         }
-        assertEquals(500, rare);
+        assertEquals(1_500, rare);
         int chosen = 0;
         long estimated = 0;
         int many = 2_000_000;
@@ -33,6 +33,23 @@ class UsageTest {
         }
         assertTrue(chosen < 2 * 10 * 1_000, "chosen: " + chosen);
         assertTrue(Math.abs(estimated - many) < many / 10, "estimated: " + estimated);
+    }
+
+    @Test
+    void moderateRatesAreEstimatedFromFewSamples() {
+        AdaptiveSampler sampling = new AdaptiveSampler(2_000, 0);
+        int chosen = 0;
+        long[] estimated = new long[2];
+        int requests = 30_000;
+        for (int i = 0; i < requests; i++) {
+            int weight = sampling.next(i * SECOND / 500);
+            chosen += weight > 0 ? 1 : 0;
+            estimated[i % 2] += weight;
+        }
+        assertTrue(chosen < requests / 8, "chosen: " + chosen);
+        for (long ofPath : estimated) {
+            assertEquals(requests / 2.0, ofPath, requests / 20.0);
+        }
     }
 
     @Test
