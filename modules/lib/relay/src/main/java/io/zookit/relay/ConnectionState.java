@@ -133,12 +133,12 @@ final class ConnectionState {
     }
 
     /** Records the credential or the watches that a completed request has left on the member. */
-    void completed(Request request, long zxid, int error, JuteReader response) {
+    void completed(Request request, long zxid, int error, byte[] response) {
         if (pinReason != null) {
             return;
         } else if (error == ErrorCode.SESSION_EXPIRED.code() || (error != 0 && request.authenticates())) {
             pin("the member has rejected the session with error " + error);
-        } else if (request.kind() == Kind.AUTH && response.remaining() > 0) {
+        } else if (request.kind() == Kind.AUTH && Frames.hasResponseBody(response)) {
             pin("an authentication with challenges cannot be repeated");
         } else if (request.isToken()) {
             token = request.frame();
@@ -150,12 +150,12 @@ final class ConnectionState {
         enforceLimit();
     }
 
-    private void updateWatches(Request request, int error, JuteReader response) {
+    private void updateWatches(Request request, int error, byte[] response) {
         try {
             if (!request.is(OpCode.MULTI_READ)) {
                 WatchRequests.apply(request, error, firedByRestore, watches);
             } else if (error == 0 && (flags & RelayNotice.EXTENDED_MULTI_READ) != 0) {
-                WatchRequests.applyMultiRead(request.body(), response, watches);
+                WatchRequests.applyMultiRead(request.body(), Frames.responseBody(response), watches);
             }
         } catch (WireFormatException unknown) {
             pin("the session's watches are unknown: " + unknown.getMessage());
@@ -185,7 +185,7 @@ final class ConnectionState {
             return pinReason;
         } else if ((flags & RelayNotice.MOVABLE) == 0) {
             return "the member does not allow the session to move";
-        } else if (requests.oldestIs(Kind.SASL)) {
+        } else if (requests.oldestIs(OpCode.SASL)) {
             return "a SASL exchange is in progress";
         }
         return firedByRestore.isEmpty() ? null : "a setWatches request is partly complete";

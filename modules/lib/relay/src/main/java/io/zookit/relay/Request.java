@@ -49,9 +49,8 @@ record Request(
     }
 
     static Request of(byte[] frame, long now) {
-        JuteReader header = Frames.payload(frame);
-        int xid = header.readInt();
-        int opcode = header.readInt();
+        int xid = Frames.xid(frame);
+        int opcode = Frames.intAfter(Integer.BYTES, frame);
         boolean isRelayXid = xid <= Xid.RELAY_NOTICE && xid >= Xid.RELAY_RESUME;
         if (xid == Xid.NOTIFICATION || isRelayXid) {
             throw new WireFormatException("a request has the reserved xid " + xid);
@@ -171,6 +170,12 @@ record Request(
             return frame[frame.length - 1] != 0;
         }
         return is(OpCode.ADD_WATCH) || is(OpCode.MULTI_READ) || OpCode.ofCode(opcode) == null;
+    }
+
+    /** Returns whether the body consists only of a path and a flag that is false. */
+    boolean isPathWithoutFlag() {
+        int pathLength = frame.length - 4 * Integer.BYTES - 1;
+        return Frames.intAfter(2 * Integer.BYTES, frame) == pathLength && frame[frame.length - 1] == 0;
     }
 
     boolean restoresWatches() {

@@ -164,9 +164,9 @@ final class RequestQueue {
         return inFlight.peek();
     }
 
-    boolean oldestIs(Kind kind) {
+    boolean oldestIs(OpCode code) {
         Request oldest = oldest();
-        return oldest != null && oldest.kind() == kind;
+        return oldest != null && oldest.is(code);
     }
 
     /** Returns whether the client waits for a response, and is not closing its session. */

@@ -209,8 +209,7 @@ public final class SessionRelay<M> {
             return;
         }
         try {
-            JuteReader reader = Frames.payload(frame);
-            int xid = reader.readInt();
+            int xid = Frames.xid(frame);
             RelayNotice notice = xid == Xid.RELAY_NOTICE ? RelayNotice.read(Frames.payload(frame)) : null;
             if (notice == null
                     || (notice.kind() == RelayNotice.Kind.HEARTBEAT && !notice.has(RelayNotice.UNCONFIRMED))) {
@@ -223,7 +222,7 @@ public final class SessionRelay<M> {
             } else if (notice != null) {
                 onMemberNotice(notice, now);
             } else {
-                onProgress(stream.received(frame, xid, reader), now);
+                onProgress(stream.received(frame, xid), now);
             }
         } catch (WireFormatException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage());
@@ -234,6 +233,14 @@ public final class SessionRelay<M> {
     private boolean mustDefer(@Nullable RelayNotice notice) {
         return search.is(Step.HANDSHAKING)
                 && !(usesMemberDuringMove() && stream.state().staysMovable(notice));
+    }
+
+    /**
+     * Returns whether {@link #memberFrame} needs only the header of the member's next frame, which has this xid. The relay then does not keep that
+     * header, and passes it to {@link RelayEffects#sendToClient} in place of the frame.
+     */
+    public boolean needsOnlyHeader(int xid) {
+        return isServing() && !search.is(Step.HANDSHAKING) && stream.ignoresBody(xid);
     }
 
     /** Handles the header of a long frame, if possible. The caller then sends the rest to the client itself, and calls {@link #partialFrameEnded}. */

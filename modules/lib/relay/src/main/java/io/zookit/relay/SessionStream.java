@@ -1,7 +1,6 @@
 package io.zookit.relay;
 
 import io.zookit.model.OpCode;
-import io.zookit.wire.JuteReader;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
@@ -65,12 +64,12 @@ final class SessionStream {
         state.replay(effects::sendToMember);
     }
 
-    /** Handles a frame other than a {@link RelayNotice}, from after its xid. */
-    Progress received(byte[] frame, int xid, JuteReader reader) {
-        long zxid = reader.readLong();
-        int error = reader.readInt();
+    /** Handles a frame other than a {@link RelayNotice}. */
+    Progress received(byte[] frame, int xid) {
+        long zxid = Frames.longAfter(Integer.BYTES, frame);
+        int error = Frames.intAfter(Integer.BYTES + Long.BYTES, frame);
         if (xid == Xid.NOTIFICATION) {
-            if (state.event(zxid, reader)) {
+            if (state.event(zxid, Frames.responseBody(frame))) {
                 effects.sendToClient(frame);
             }
             return Progress.NONE;
@@ -87,11 +86,11 @@ final class SessionStream {
         if (request.isKeepAlive()) {
             return Progress.NONE;
         }
-        state.completed(request, zxid, error, reader);
+        state.completed(request, zxid, error, frame);
         resends = 0;
         if (request.isToken()) {
             // A response with a body is a challenge, to which the relay cannot respond.
-            return error == 0 && reader.remaining() == 0 ? Progress.NONE : Progress.TOKEN_REJECTED;
+            return error == 0 && !Frames.hasResponseBody(frame) ? Progress.NONE : Progress.TOKEN_REJECTED;
         }
         boolean hasRenewalKey = request.authenticates() && zxid < 0;
         effects.sendToClient(hasRenewalKey && !passesRenewalKeys ? withoutZxid(frame) : frame);
@@ -104,11 +103,18 @@ final class SessionStream {
 
     /** Returns whether a frame is the next response, and can be handled without its body. The session cannot move until {@link #endPartial}. */
     boolean beginPartial(byte[] header) {
-        Request oldest = requests.oldest();
-        isResponsePartial = oldest != null
-                && !oldest.authenticates()
-                && oldest.xid() == Frames.payload(header).readInt();
+        isResponsePartial = isNextResponse(Frames.xid(header));
         return isResponsePartial;
+    }
+
+    /** Returns whether an xid is that of the next response, and that response is passed on without reading its body. */
+    boolean ignoresBody(int xid) {
+        return isNextResponse(xid) && !requests.oldestIs(OpCode.MULTI_READ);
+    }
+
+    private boolean isNextResponse(int xid) {
+        Request oldest = requests.oldest();
+        return oldest != null && !oldest.authenticates() && oldest.xid() == xid;
     }
 
     void endPartial() {

@@ -25,11 +25,12 @@ final class WatchRequests {
      * @param fired the watches of a setWatches request that have fired instead of being set
      */
     static void apply(Request request, int error, WatchSet fired, WatchSet watches) {
-        JuteReader body = request.body();
         int kind = watchKind(request.opcode());
-        if (!succeeded(request.opcode(), error)) {
+        if (!succeeded(request.opcode(), error) || (kind != 0 && request.isPathWithoutFlag())) {
             return;
-        } else if (kind != 0) {
+        }
+        JuteReader body = request.body();
+        if (kind != 0) {
             String path = body.readRequiredString();
             if (body.readBoolean()) {
                 watches.add(path, kind);

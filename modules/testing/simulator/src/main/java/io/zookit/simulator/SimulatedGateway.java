@@ -16,6 +16,7 @@ import io.zookit.wire.Xid;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<SimulatedServer> {
     private static final RelayOptions OPTIONS = new RelayOptions(100, 300, 1 << 20);
+    private static final int RESPONSE_HEADER_BYTES = 20;
     private static final int BREAK_PERCENT = 3;
     private static final int BREAK_AFTER_EVENT_PERCENT = 15;
     private static final int STALL_PERCENT = 2;
@@ -53,6 +55,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private long nextTickMillis = Long.MAX_VALUE;
     private @Nullable MemberLink member;
     private @Nullable MemberLink candidate;
+    private byte[] latestFrame = new byte[0];
+    private byte[] latestHeader = latestFrame;
     private boolean closesSession;
     private boolean hasPlannedMove;
     private boolean isClientGone;
@@ -118,6 +122,14 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         }
     }
 
+    /** As the gateway does, passes only the header of a frame if that suffices. */
+    private void passFromMember(byte[] frame) {
+        boolean headerSuffices = relay.needsOnlyHeader(ByteBuffer.wrap(frame).getInt(Integer.BYTES));
+        latestFrame = frame;
+        latestHeader = headerSuffices ? Arrays.copyOf(frame, RESPONSE_HEADER_BYTES) : frame;
+        relay.memberFrame(latestHeader, now());
+    }
+
     private void closeLinks() {
         closed = true;
         disconnect(MoveCause.REQUESTED);
@@ -125,7 +137,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     }
 
     @Override
-    public void sendToClient(byte[] frame) {
+    public void sendToClient(byte[] passed) {
+        byte[] frame = passed == latestHeader ? latestFrame : passed;
         if (relay.sessionId() != 0 && !relay.isServing()) {
             world.trace(100 + number, isEvent(frame) ? "gateway replays event" : "gateway replays response", 0, 0);
         }
@@ -358,7 +371,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                     world.gateways.historyEvicted(relay.sessionId());
                 }
                 mayEndSession |= notice == RelayNotice.Kind.CLOSE || (notice == null && closesSession);
-                relay.memberFrame(frame, now());
+                passFromMember(frame);
                 if (notice == RelayNotice.Kind.CLOSE && !mayIgnore && !closed) {
                     throw GatewayScenario.violation(number, "has hidden a deliberate close");
                 }

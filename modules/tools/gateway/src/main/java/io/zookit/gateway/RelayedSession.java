@@ -40,6 +40,8 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     private final int requestBytesMax;
     private final FrameBudget.Share memoryShare;
     private final boolean sharesToken;
+    private final FrameRun toClient;
+    private final FrameRun toMember = new FrameRun(bytes -> link().send(bytes));
 
     /** The token that the relay has been given last. */
     private byte @Nullable [] token;
@@ -82,6 +84,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         this.memoryShare = gateway.memory().newShare(client::resumeReading);
         this.gateway = gateway;
         this.client = client;
+        this.toClient = new FrameRun(client::send);
         this.sharesToken = sharesToken;
         this.connectionNumber = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
@@ -120,18 +123,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             token = current;
             relay.useToken(current);
         }
-        while (client.isOpen()
-                && admitNextRequest(bytes)
-                && hasFrame(bytes, requestBytesMax(bytes), "a request exceeds the gateway's jute.maxbuffer")) {
-            gateway.metrics().requested();
-            byte[] frame = nextFrame(bytes);
-            Member kerberosTarget =
-                    KerberosRouting.target(frame, gateway.members().all()).orElse(null);
-            if (kerberosTarget != null && link != null && kerberosTarget != link.member()) {
-                relay.move(kerberosTarget, now);
-            }
-            relay.clientFrame(frame, now);
-            chargeRequests();
+        try {
+            relayRequests(bytes, now);
+        } finally {
+            toMember.flush();
         }
         if (!client.isOpen()) {
             return;
@@ -149,6 +144,22 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             }
         }
         partialBytes = bytes.remaining();
+    }
+
+    private void relayRequests(ByteBuffer bytes, long now) {
+        while (client.isOpen()
+                && admitNextRequest(bytes)
+                && hasFrame(bytes, requestBytesMax(bytes), "a request exceeds the gateway's jute.maxbuffer")) {
+            gateway.metrics().requested();
+            byte[] frame = toMember.take(bytes, Integer.MAX_VALUE);
+            Member kerberosTarget =
+                    KerberosRouting.target(frame, gateway.members().all()).orElse(null);
+            if (kerberosTarget != null && link != null && kerberosTarget != link.member()) {
+                relay.move(kerberosTarget, now);
+            }
+            relay.clientFrame(frame, now);
+            chargeRequests();
+        }
     }
 
     private void startRebalance(Member target, long now) {
@@ -190,6 +201,19 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             gateway.sharedSilence(from.member(), false);
         }
         long unansweredBytes = relay.requestBytes();
+        try {
+            relayResponses(from, bytes, now);
+        } finally {
+            toClient.flush();
+        }
+        renewedMillis = relay.requestBytes() < unansweredBytes ? now : renewedMillis;
+        if (from == link && bytes.hasRemaining()) {
+            relay.memberReceiving(now);
+        }
+        chargeRequests();
+    }
+
+    private void relayResponses(MemberLink from, ByteBuffer bytes, long now) {
         while (from.isOpen() && bytes.hasRemaining()) {
             if (from == link && (bytesLeftToStream > 0 || beginStreaming(bytes, now))) {
                 stream(bytes, now);
@@ -198,16 +222,13 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
                 break;
             } else if (from == link) {
                 memoryShare.responseEnded();
-                relay.memberFrame(nextFrame(bytes), now);
+                boolean headerSuffices = relay.needsOnlyHeader(bytes.getInt(bytes.position() + Integer.BYTES));
+                relay.memberFrame(
+                        toClient.take(bytes, headerSuffices ? RESPONSE_HEADER_BYTES : Integer.MAX_VALUE), now);
             } else {
-                relay.candidateFrame(nextFrame(bytes), now);
+                relay.candidateFrame(toClient.take(bytes, Integer.MAX_VALUE), now);
             }
         }
-        renewedMillis = relay.requestBytes() < unansweredBytes ? now : renewedMillis;
-        if (from == link && bytes.hasRemaining()) {
-            relay.memberReceiving(now);
-        }
-        chargeRequests();
     }
 
     /** Passes on the header of an incomplete response if there is no memory to collect it, and returns whether it did. */
@@ -229,6 +250,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     private void stream(ByteBuffer bytes, long now) {
         int count = (int) Math.min(bytesLeftToStream, bytes.remaining());
+        toClient.flush();
         client.send(bytes.slice(bytes.position(), count));
         bytes.position(bytes.position() + count);
         bytesLeftToStream -= count;
@@ -244,16 +266,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         }
         long length = frameLength(bytes);
         if (length > lengthMax) {
+            flush();
             client.close(CloseCause.PROTOCOL_ERROR, tooLong + " (" + length + " > " + lengthMax + " bytes)");
             return false;
         }
         return bytes.remaining() >= Integer.BYTES + length;
-    }
-
-    private static byte[] nextFrame(ByteBuffer bytes) {
-        byte[] frame = new byte[Integer.BYTES + bytes.getInt(bytes.position())];
-        bytes.get(frame);
-        return frame;
     }
 
     @Override
@@ -407,12 +424,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void sendToClient(byte[] frame) {
-        client.send(ByteBuffer.wrap(frame));
+        toClient.send(frame);
     }
 
     @Override
     public void sendToMember(byte[] frame) {
-        link().send(ByteBuffer.wrap(frame));
+        toMember.send(frame);
     }
 
     @Override
@@ -432,6 +449,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void disconnect(MoveCause cause) {
+        toMember.flush();
         MemberLink old = link();
         LOG.debug(
                 "Session 0x{} leaves {}: {}", sessionId(), old.member().report().endpoint(), cause);
@@ -507,12 +525,18 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void close(CloseCause cause) {
+        flush();
         if (cause == CloseCause.SESSION_ENDED || client.isGone()) {
             client.close();
         } else {
             client.close(
                     cause, (relay.sessionId() == 0 ? "" : "session 0x" + sessionId() + ": ") + relay.closeDetail());
         }
+    }
+
+    private void flush() {
+        toMember.flush();
+        toClient.flush();
     }
 
     private MemberLink link() {
