@@ -50,6 +50,7 @@ public final class AccessCheck {
 
     private final AccessControl access;
     private final LimitListener listener;
+    private final @Nullable AclHint hint;
     private long unitsLeft = UNITS_MAX;
     private long unitsSpent;
     private boolean limitReported;
@@ -73,7 +74,13 @@ public final class AccessCheck {
      * @param listener is notified if the work exceeds the limit, and of the first denial by an authorization plugin
      */
     public AccessCheck(AccessControl access, LimitListener listener) {
+        this(access, listener, null);
+    }
+
+    /** Starts checks that use and update the client's hint, if it has one. */
+    public AccessCheck(AccessControl access, LimitListener listener, @Nullable AclHint hint) {
         this.access = access;
+        this.hint = hint;
         this.listener = listener;
     }
 
@@ -220,14 +227,24 @@ public final class AccessCheck {
     }
 
     private boolean evaluate(List<Acl> acl, int permission, @Nullable AccessRequest request, List<Id> identities) {
-        for (Acl entry : acl) {
-            unitsLeft += ENTRY_ALLOWANCE_UNITS;
-            unitsSpent++;
-            if ((entry.permissions() & permission) != 0 && matches(entry.id(), request, identities)) {
+        if (hint != null && hint.index > 0 && hint.index < acl.size() && grants(acl.get(hint.index), permission, request, identities)) {
+            return true;
+        }
+        for (int index = 0; index < acl.size(); index++) {
+            if (grants(acl.get(index), permission, request, identities)) {
+                if (hint != null) {
+                    hint.index = index;
+                }
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean grants(Acl entry, int permission, @Nullable AccessRequest request, List<Id> identities) {
+        unitsLeft += ENTRY_ALLOWANCE_UNITS;
+        unitsSpent++;
+        return (entry.permissions() & permission) != 0 && matches(entry.id(), request, identities);
     }
 
     private boolean matches(Id expression, @Nullable AccessRequest request, List<Id> identities) {

@@ -4,6 +4,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.watch.WatchEventType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The client that sent a request, as operations see it: its identities and the destination of its watch events. */
 public interface Caller {
@@ -12,6 +13,11 @@ public interface Caller {
 
     /** Returns all identities of the client. */
     List<Id> identities();
+
+    /** Returns the hint for the client's access checks, or {@code null} if it has none. */
+    default @Nullable AclHint aclHint() {
+        return null;
+    }
 
     /**
      * Sends a watch event to the client, ahead of any response that is written later.

@@ -42,7 +42,7 @@ public record ReadContext(
             AccessControl access,
             Caller caller,
             RequestLimits limits) {
-        this(tree, tree, childLists, watches, access, caller, limits, new AccessCheck(access, limits.listener()));
+        this(tree, tree, childLists, watches, access, caller, limits, new AccessCheck(access, limits.listener(), caller.aclHint()));
     }
 
     /**

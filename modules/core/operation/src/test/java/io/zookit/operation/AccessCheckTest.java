@@ -73,6 +73,32 @@ class AccessCheckTest {
     }
 
     @Test
+    void theEntryThatGrantedAccessIsEvaluatedFirstInTheNextRequest() {
+        AclHint hint = new AclHint();
+        List<Acl> acl = readable(users(0, 20));
+        assertTrue(reads(hint, acl, 19));
+        assertTrue(reads(hint, acl, 19));
+        assertEquals(20 + 1, comparisons);
+    }
+
+    @Test
+    void aHintNeverChangesTheResult() {
+        AclHint hint = new AclHint();
+        for (int hinted = 0; hinted < 5; hinted++) {
+            for (int entries = 1; entries <= 5; entries++) {
+                for (int user = 0; user <= 5; user++) {
+                    assertTrue(reads(hint, readable(users(0, 5)), hinted));
+                    assertEquals(user < entries, reads(hint, readable(users(0, entries)), user));
+                }
+            }
+        }
+    }
+
+    private boolean reads(AclHint hint, List<Acl> acl, int user) {
+        return new AccessCheck(access, (limit, message) -> {}, hint).allows("/a", acl, Permissions.READ, users(user, user + 1));
+    }
+
+    @Test
     void eventsAreCheckedOncePerClientAndTransaction() {
         EventAccess events = new EventAccess(access, (limit, message) -> violations.add(limit));
         List<Acl> acl = readable(users(0, 1_000));

@@ -6,6 +6,7 @@ import io.zookit.model.OpCode;
 import io.zookit.monitoring.CommandClient;
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.operation.AccessControl;
+import io.zookit.operation.AclHint;
 import io.zookit.operation.Caller;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthInfo;
@@ -38,6 +39,7 @@ public final class ClientConnection implements Caller, CommandClient {
     private final int number;
     private final Connection transport;
     private final ConnectionOutput replies;
+    private final AclHint aclHint = new AclHint();
     private final long acceptedMillis;
     private volatile boolean closed;
     private volatile ConnectionProtocol protocol = ConnectionProtocol.PLAIN;
@@ -356,6 +358,11 @@ public final class ClientConnection implements Caller, CommandClient {
     @Override
     public List<Id> identities() {
         return authInfo == null ? identities : authInfo.identities();
+    }
+
+    @Override
+    public AclHint aclHint() {
+        return aclHint;
     }
 
     /**
