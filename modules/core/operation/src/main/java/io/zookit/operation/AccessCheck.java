@@ -227,7 +227,10 @@ public final class AccessCheck {
     }
 
     private boolean evaluate(List<Acl> acl, int permission, @Nullable AccessRequest request, List<Id> identities) {
-        if (hint != null && hint.index > 0 && hint.index < acl.size() && grants(acl.get(hint.index), permission, request, identities)) {
+        if (hint != null
+                && hint.index > 0
+                && hint.index < acl.size()
+                && grants(acl.get(hint.index), permission, request, identities)) {
             return true;
         }
         for (int index = 0; index < acl.size(); index++) {

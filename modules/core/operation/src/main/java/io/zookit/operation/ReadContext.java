@@ -42,7 +42,15 @@ public record ReadContext(
             AccessControl access,
             Caller caller,
             RequestLimits limits) {
-        this(tree, tree, childLists, watches, access, caller, limits, new AccessCheck(access, limits.listener(), caller.aclHint()));
+        this(
+                tree,
+                tree,
+                childLists,
+                watches,
+                access,
+                caller,
+                limits,
+                new AccessCheck(access, limits.listener(), caller.aclHint()));
     }
 
     /**

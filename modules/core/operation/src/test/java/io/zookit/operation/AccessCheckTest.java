@@ -95,7 +95,8 @@ class AccessCheckTest {
     }
 
     private boolean reads(AclHint hint, List<Acl> acl, int user) {
-        return new AccessCheck(access, (limit, message) -> {}, hint).allows("/a", acl, Permissions.READ, users(user, user + 1));
+        return new AccessCheck(access, (limit, message) -> {}, hint)
+                .allows("/a", acl, Permissions.READ, users(user, user + 1));
     }
 
     @Test

@@ -69,21 +69,14 @@ final class DigestScheme implements AuthScheme {
         return colon >= 0 && colon == parts.lastIndexOf(':');
     }
 
-    /** Compares the hashes in constant time, so that timing does not reveal how much of one is correct. The user name is no secret. */
+    /** Compares in constant time, so that timing does not reveal how much of a hash is correct. */
     @Override
     public boolean matches(String identity, String expression) {
         if (identity.length() != expression.length()) {
             return false;
         }
-        int hashStart = expression.indexOf(':') + 1;
-        // The names in one ACL often have a common prefix.
-        for (int i = hashStart - 1; i >= 0; i--) {
-            if (identity.charAt(i) != expression.charAt(i)) {
-                return false;
-            }
-        }
         int difference = 0;
-        for (int i = hashStart; i < expression.length(); i++) {
+        for (int i = 0; i < expression.length(); i++) {
             difference |= identity.charAt(i) ^ expression.charAt(i);
         }
         return difference == 0;
