@@ -1,5 +1,7 @@
 package io.zookit.model;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** The text form of an ACL entry. */
@@ -9,6 +11,7 @@ public final class AclText {
     private static final String PERMISSION_BITS = "rwcda";
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,10}");
+    private static final Pattern SCHEME = Pattern.compile("\\s*[\\w.-]+:");
 
     private AclText() {}
 
@@ -48,6 +51,28 @@ public final class AclText {
         return new Acl(
                 permissions(text.substring(last + 1)),
                 new Id(text.substring(0, first), text.substring(first + 1, last)));
+    }
+
+    /**
+     * Splits an ACL at its commas. The id of an x509 entry is a distinguished name, which may contain commas, so a
+     * comma ends such an entry only if the comma is unescaped and is followed by {@code scheme:}.
+     */
+    public static List<String> split(String text) {
+        List<String> entries = new ArrayList<>();
+        int start = 0;
+        for (int comma = text.indexOf(','); comma >= 0; comma = text.indexOf(',', comma + 1)) {
+            boolean inSubject = text.startsWith("x509:", start)
+                    && (text.charAt(comma - 1) == '\\'
+                            || !SCHEME.matcher(text)
+                                    .region(comma + 1, text.length())
+                                    .lookingAt());
+            if (!inSubject) {
+                entries.add(text.substring(start, comma));
+                start = comma + 1;
+            }
+        }
+        entries.add(text.substring(start));
+        return entries;
     }
 
     private static int permissions(String text) {

@@ -2,6 +2,7 @@ package io.zookit.shell;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
@@ -74,7 +75,7 @@ final class SubtreeOverlap {
         }
         String probe = ZnodePath.child(parent == null ? ZnodePath.ROOT : parent, "zookit-probe-" + UUID.randomUUID());
         try {
-            Client.await(writer.create(probe, null, CreateMode.EPHEMERAL));
+            Client.await(writer.create(probe, null, CreateMode.EPHEMERAL, Acl.OPEN_UNSAFE, 0));
         } catch (ClientException failure) {
             throw CommandException.failed("Cannot rule out that source and target overlap on the same ensemble,"
                     + " because creating a temporary znode at the target failed: " + failure.getMessage());

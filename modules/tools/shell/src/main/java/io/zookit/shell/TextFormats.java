@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Formats stats and ACLs exactly like Apache ZooKeeper's CLI, because scripts parse them. Also parses ACLs, and reads
@@ -24,7 +23,6 @@ final class TextFormats {
      * Matches the scheme that starts an ACL entry. Leading spaces match too, so that an entry after a comma and a space
      * is rejected as malformed instead of becoming part of the preceding x509 subject.
      */
-    private static final Pattern SCHEME = Pattern.compile("\\s*[\\w.-]+:");
 
     /** The file name that means standard input or output. */
     private static final String STANDARD = "-";
@@ -78,7 +76,7 @@ final class TextFormats {
     /** Parses comma-separated entries of the form {@code scheme:id:letters}. Trailing commas are ignored, as in ZooKeeper. */
     static List<Acl> accessList(String text) {
         List<Acl> entries = new ArrayList<>();
-        for (String part : splitEntries(text.replaceFirst(",+$", ""))) {
+        for (String part : AclText.split(text.replaceFirst(",+$", ""))) {
             if (part.indexOf(':') == part.lastIndexOf(':')) {
                 throw CommandException.failed(part + " does not have the form scheme:id:perm\nAcl is not valid : null");
             }
@@ -88,28 +86,6 @@ final class TextFormats {
             }
             entries.add(AclText.parse(part));
         }
-        return entries;
-    }
-
-    /**
-     * Splits an ACL at its commas. The id of an x509 entry is a distinguished name, which may contain commas, so a
-     * comma ends such an entry only if the comma is unescaped and is followed by {@code scheme:}.
-     */
-    private static List<String> splitEntries(String text) {
-        List<String> entries = new ArrayList<>();
-        int start = 0;
-        for (int comma = text.indexOf(','); comma >= 0; comma = text.indexOf(',', comma + 1)) {
-            boolean inSubject = text.startsWith("x509:", start)
-                    && (text.charAt(comma - 1) == '\\'
-                            || !SCHEME.matcher(text)
-                                    .region(comma + 1, text.length())
-                                    .lookingAt());
-            if (!inSubject) {
-                entries.add(text.substring(start, comma));
-                start = comma + 1;
-            }
-        }
-        entries.add(text.substring(start));
         return entries;
     }
 }
