@@ -30,7 +30,7 @@ public final class BlockingClient {
         this.client = client;
     }
 
-    /** Creates a znode with an open ACL and returns its path, including the sequence number if it is sequential. */
+    /** See {@link Client#create(String, byte[], CreateMode)}. */
     public String create(String path, byte @Nullable [] data, CreateMode mode) {
         return await(client.create(path, data, mode));
     }

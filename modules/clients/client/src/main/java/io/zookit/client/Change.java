@@ -20,9 +20,9 @@ public sealed interface Change {
     @SuppressWarnings("ArrayRecordComponent")
     record Create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis)
             implements Change {
-        /** Creates a persistent znode with an open ACL. */
+        /** Creates a persistent znode with the client's {@linkplain ClientOptions#withDefaultAcl default ACL}. */
         public Create(String path, byte @Nullable [] data) {
-            this(path, data, CreateMode.PERSISTENT, Acl.OPEN_UNSAFE, 0);
+            this(path, data, CreateMode.PERSISTENT, DefaultAcl.OMITTED, 0);
         }
     }
 

@@ -10,10 +10,12 @@ import java.util.List;
  */
 final class ChangeStreams {
     private final StreamRequests requests;
+    private final boolean isLongLived;
     private final List<ChangeStream> streams = new ArrayList<>();
     private SessionState state = SessionState.CONNECTING;
 
-    ChangeStreams(StreamRequests requests) {
+    ChangeStreams(StreamRequests requests, boolean isLongLived) {
+        this.isLongLived = isLongLived;
         this.requests = requests;
     }
 
@@ -29,7 +31,7 @@ final class ChangeStreams {
     }
 
     void state(SessionState next) {
-        state = next;
+        state = isLongLived && next == SessionState.EXPIRED ? SessionState.CONNECTING : next;
         List.copyOf(streams).forEach(this::applyState);
     }
 

@@ -12,20 +12,20 @@ import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RequestEncoder;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with an ensemble. Thread-safe. Each method sends a request immediately and returns a future of its
+ * A session with an ensemble, or a {@linkplain #connectLongLived series} of them. Thread-safe. Each method sends a request immediately and returns a future of its
  * response, which fails with a {@link ClientException}. One callback thread runs the watchers and completes these
  * futures in the order of the server's responses, so a watcher is notified of a change before any future reflects it. A
  * stage that is attached to a future that is already complete runs on the attaching thread, and a thread that waits for
@@ -50,55 +50,56 @@ public final class Client implements AutoCloseable {
 
     private final ServerList servers;
     private final ClientEnvironment environment;
-    private final ClientSession session;
+    private final SessionSeries series;
     private final RequestSender sender;
     private final KeeperCalls keeper;
     private final StreamCalls streamCalls;
     private final ChangeStreams streams;
     private final StateListeners stateListeners;
+    private final List<Runnable> closeListeners;
     private final Client blockingView;
     private final Client directView;
-    private final Map<Class<?>, Object> attachments;
 
-    /** Creates a client for a session that a {@link SocketDriver} or a {@link SteppedClient} drives. */
+    /** Creates a client for sessions that a {@link SocketDriver} or a {@link SteppedClient} drives. */
     Client(
             ServerList servers,
-            ClientSession session,
+            SessionSeries series,
             StateListeners stateListeners,
             ClientEnvironment environment,
             SessionExecutor driver) {
         this.servers = servers;
-        this.session = session;
+        this.series = series;
         this.stateListeners = stateListeners;
         this.environment = environment;
-        attachments = new ConcurrentHashMap<>();
-        sender = new RequestSender(servers, session, environment, driver, Delivery.QUEUED);
-        keeper = new KeeperCalls(sender, session.features());
+        closeListeners = new CopyOnWriteArrayList<>();
+        sender = new RequestSender(servers, series, environment, driver);
+        keeper = new KeeperCalls(sender);
         streamCalls = new StreamCalls(servers, sender);
-        streams = new ChangeStreams(streamCalls);
+        streams = new ChangeStreams(streamCalls, series.isLongLived);
         stateListeners.add(streams::state);
-        session.onLoss(streams::lost);
-        blockingView = new Client(this, Delivery.BLOCKING, null);
-        directView = new Client(this, Delivery.DIRECT, blockingView);
+        series.lossListener = streams::lost;
+        blockingView = new Client(this, sender.with(Delivery.BLOCKING), null, null);
+        directView = new Client(this, sender.with(Delivery.DIRECT), blockingView, null);
     }
 
     /**
-     * Creates a view of a client's session.
+     * Creates a view of a client.
      *
      * @param blockingView null to create that view itself, which only {@link BlockingClient} uses
+     * @param directView null to create that view or the blocking one
      */
-    private Client(Client base, Delivery delivery, @Nullable Client blockingView) {
+    private Client(Client base, RequestSender sender, @Nullable Client blockingView, @Nullable Client directView) {
+        this.sender = sender;
         servers = base.servers;
-        attachments = base.attachments;
-        session = base.session;
+        series = base.series;
         environment = base.environment;
         streamCalls = base.streamCalls;
         streams = base.streams;
-        stateListeners = session.directListeners();
-        sender = base.sender.with(delivery);
-        keeper = new KeeperCalls(sender, session.features());
+        closeListeners = base.closeListeners;
+        stateListeners = directView == null ? series.directListeners : base.stateListeners;
+        keeper = new KeeperCalls(sender);
         this.blockingView = blockingView == null ? this : blockingView;
-        directView = this;
+        this.directView = directView == null ? this : directView;
     }
 
     /**
@@ -116,7 +117,38 @@ public final class Client implements AutoCloseable {
      * @throws IllegalArgumentException if an option is invalid
      */
     public static Client connect(ClientOptions options) {
-        return ClientConnector.connect(options, InetAddress::getAllByName);
+        return ClientConnector.connect(options, false, InetAddress::getAllByName);
+    }
+
+    /**
+     * Like {@link #connect}, but the client opens a new session after each expiry, with the same credentials. It ends only when it is closed or a
+     * server rejects its credentials.
+     *
+     * <p>At an expiry, pending requests fail with {@link ErrorCode#SESSION_EXPIRED}, and state listeners receive {@link SessionState#EXPIRED} and
+     * then {@link SessionState#CONNECTING}. Each watcher receives the event for a removed watch, and can set its watch again. Change streams
+     * continue. The ephemeral znodes are gone, so use {@link #session} for work that depends on one.
+     */
+    public static Client connectLongLived(ClientOptions options) {
+        return ClientConnector.connect(options, true, InetAddress::getAllByName);
+    }
+
+    /** Returns whether this object continues with a new session after an expiry. */
+    public boolean isLongLived() {
+        return sender.isLongLived();
+    }
+
+    /**
+     * Returns a view that is bound to the current session, or this object if it is not long-lived. Once that session has expired, the view's
+     * requests fail and its {@link #isSessionCertain} stays false. State listeners, change streams and {@link #close} apply to the whole client.
+     */
+    public Client session() {
+        if (!isLongLived()) {
+            return this;
+        }
+        ClientSession current = sender.session();
+        Client blocking = new Client(this, blockingView.sender.boundTo(current), null, null);
+        Client direct = new Client(this, directView.sender.boundTo(current), blocking, null);
+        return this == directView ? direct : new Client(this, sender.boundTo(current), blocking, direct);
     }
 
     /**
@@ -166,13 +198,11 @@ public final class Client implements AutoCloseable {
      * cannot distinguish the ephemeral znodes of one session. The factory must not call this method.
      */
     public <T> T attachment(Class<T> type, Supplier<T> factory) {
-        return type.cast(attachments.computeIfAbsent(type, absent -> factory.get()));
+        return type.cast(sender.session().attachments().computeIfAbsent(type, absent -> factory.get()));
     }
 
     boolean isInputAwaited() {
-        return hasBlockingRequests()
-                || directView.sender.hasPendingRequests()
-                || !session.directListeners().isEmpty();
+        return hasBlockingRequests() || directView.sender.hasPendingRequests() || !series.directListeners.isEmpty();
     }
 
     boolean hasBlockingRequests() {
@@ -181,7 +211,7 @@ public final class Client implements AutoCloseable {
 
     /** Returns the current session state. */
     public SessionState state() {
-        return session.state();
+        return sender.session().state();
     }
 
     /**
@@ -197,7 +227,17 @@ public final class Client implements AutoCloseable {
      * can lag by a third of the timeout plus one tick.
      */
     public boolean isSessionCertain() {
-        return session.isCertain(sender.now());
+        return sender.session().isCertain(sender.now());
+    }
+
+    /** Returns how long {@link #isSessionCertain} stays true if the connection stays open but no response arrives. Zero if it is false. */
+    public Duration remainingCertainty() {
+        return Duration.ofMillis(sender.session().certainMillis(sender.now()));
+    }
+
+    /** Returns the shortest timeout that a server has granted to the session, or the requested one before the session is established. */
+    public Duration sessionTimeout() {
+        return Duration.ofMillis(sender.session().shortestTimeoutMillis());
     }
 
     /**
@@ -205,7 +245,7 @@ public final class Client implements AutoCloseable {
      * once it has sent a watch event on this connection. Sends no request.
      */
     public boolean supportsIndependentWatches() {
-        return session.supportsIndependentWatches();
+        return sender.session().supportsIndependentWatches();
     }
 
     /**
@@ -221,9 +261,19 @@ public final class Client implements AutoCloseable {
         stateListeners.remove(listener);
     }
 
+    /** Adds a listener that {@link #close} runs on the calling thread, before it closes the session. The listener may block. */
+    public void addCloseListener(Runnable listener) {
+        closeListeners.add(listener);
+    }
+
+    /** Removes a close listener. */
+    public void removeCloseListener(Runnable listener) {
+        closeListeners.remove(listener);
+    }
+
     /** Returns the session id, or 0 before the session is established. */
     public long sessionId() {
-        return session.sessionId();
+        return sender.session().sessionId();
     }
 
     /** Returns the chroot of the connect string, or an empty string if it has none. */
@@ -231,9 +281,9 @@ public final class Client implements AutoCloseable {
         return servers.chroot();
     }
 
-    /** Creates a znode with an open ACL and returns its path, including the sequence number if it is sequential. */
+    /** Creates a znode with the {@linkplain ClientOptions#withDefaultAcl default ACL} and returns its path, including the sequence number if it is sequential. */
     public CompletableFuture<String> create(String path, byte @Nullable [] data, CreateMode mode) {
-        return create(path, data, mode, Acl.OPEN_UNSAFE, 0);
+        return create(path, data, mode, series.defaultAcl, 0);
     }
 
     /** Creates a znode and returns its path, including the sequence number if it is sequential. */
@@ -255,9 +305,9 @@ public final class Client implements AutoCloseable {
                 response -> new Change.Result(servers.toClient(response.readRequiredString()), response.readStat()));
     }
 
-    /** Like {@link #createWithParents(String, byte[], CreateMode, List, long)} with an ACL that allows everything to everyone. */
+    /** Like {@link #createWithParents(String, byte[], CreateMode, List, long)} with the default ACL. */
     public CompletableFuture<String> createWithParents(String path, byte @Nullable [] data, CreateMode mode) {
-        return createWithParents(path, data, mode, Acl.OPEN_UNSAFE, 0);
+        return createWithParents(path, data, mode, series.defaultAcl, 0);
     }
 
     /**
@@ -515,7 +565,9 @@ public final class Client implements AutoCloseable {
      * change.
      */
     public CompletableFuture<List<Change.Result>> multi(List<Change> changes) {
-        List<Change> all = List.copyOf(changes);
+        List<Change> all = changes.stream()
+                .map(change -> DefaultAcl.apply(change, series.defaultAcl))
+                .toList();
         byte[] body = MultiRequests.changes(all, sender::toServer);
         return sender.send(OpCode.MULTI, "", body, response -> MultiRequests.results(response, all, servers::toClient));
     }
@@ -617,7 +669,11 @@ public final class Client implements AutoCloseable {
     /** Closes the session, which deletes its ephemeral znodes. Waits up to five seconds for a server to confirm. */
     @Override
     public void close() {
-        sender.close();
+        try {
+            closeListeners.forEach(Runnable::run);
+        } finally {
+            sender.close();
+        }
     }
 
     /** Returns the clock, randomness, timers and blocking for code that is built on this client. */

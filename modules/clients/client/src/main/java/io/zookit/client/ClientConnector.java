@@ -15,12 +15,13 @@ final class ClientConnector {
 
     private ClientConnector() {}
 
-    static Client connect(ClientOptions options, AddressSelector.Lookup lookup) {
-        return connect(options, lookup, ClientSecurity::of);
+    static Client connect(ClientOptions options, boolean isLongLived, AddressSelector.Lookup lookup) {
+        return connect(options, isLongLived, lookup, ClientSecurity::of);
     }
 
     static Client connect(
             ClientOptions options,
+            boolean isLongLived,
             AddressSelector.Lookup lookup,
             Function<Map<String, String>, ClientSecurity> readSecurity) {
         Random random = new Random();
@@ -29,17 +30,18 @@ final class ClientConnector {
         Optional<TokenFile> tokenFile = TokenFile.of(options.properties());
         CallbackThread callbacks = new CallbackThread("zookit-client");
         StateListeners listeners = new StateListeners();
-        ClientSession session = new ClientSession(options.withStateListener(listeners), servers, callbacks);
+        SessionSeries series = new SessionSeries(options.withStateListener(listeners), isLongLived);
+        ClientSession session = new ClientSession(series, servers, callbacks);
         session.allowKeeper();
         AddressSelector addresses = new AddressSelector(servers.servers(), lookup, random);
         try {
             SessionExecutor driver = new ThreadedExecutor(
                     new SocketDriver(session, addresses, security, callbacks, random, RESPONSE_BYTES_MAX), callbacks);
             SystemEnvironment environment = new SystemEnvironment();
-            Client client = new Client(servers, session, listeners, environment, driver);
+            Client client = new Client(servers, series, listeners, environment, driver);
             callbacks.suspectDeadlockWhile(() -> client.hasBlockingRequests() || environment.hasWaitingThreads());
             callbacks.readAheadWhile(client::isInputAwaited);
-            tokenFile.ifPresent(file -> useTokens(file, session, driver, listeners));
+            tokenFile.ifPresent(file -> useTokens(file, series, driver, listeners));
             // Added last, so that change streams see a new state before the application does.
             listeners.add(options.stateListener());
             driver.start();
@@ -51,14 +53,14 @@ final class ClientConnector {
 
     /** Reads the file on a thread of its own, so that a slow file system does not delay pings. */
     private static void useTokens(
-            TokenFile file, ClientSession session, SessionExecutor driver, StateListeners listeners) {
-        session.useToken(file.scheme(), file.token());
+            TokenFile file, SessionSeries series, SessionExecutor driver, StateListeners listeners) {
+        series.latest().useToken(file.scheme(), file.token());
         Thread watcher = new Thread(
-                () -> file.watch(token -> driver.execute(() -> session.useToken(file.scheme(), token))),
+                () -> file.watch(token -> driver.execute(() -> series.latest().useToken(file.scheme(), token))),
                 "zookit-client-token");
         watcher.setDaemon(true);
         listeners.add(state -> {
-            if (state.isFinal()) {
+            if (series.latest().state().isFinal()) {
                 watcher.interrupt();
             }
         });

@@ -24,4 +24,12 @@ public interface ClientEnvironment {
      * @return false if the timeout elapsed first
      */
     boolean await(CompletableFuture<?> future, long timeoutNanos) throws InterruptedException;
+
+    /** Runs a task that may block on a new daemon thread, and returns the action that interrupts that thread. */
+    default Runnable startThread(String name, Runnable task) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread::interrupt;
+    }
 }

@@ -1,6 +1,8 @@
 package io.zookit.client;
 
+import io.zookit.model.Acl;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -16,6 +18,7 @@ import java.util.function.Consumer;
  * @param troubleListener receives the reasons why the client cannot connect, on the callback thread. Called once per
  *     outage, after all servers have been tried
  * @param properties TLS and SASL settings, named like the system properties of Apache ZooKeeper's client
+ * @param defaultAcl see {@link #withDefaultAcl}; empty if it is not set
  */
 public record ClientOptions(
         String servers,
@@ -23,7 +26,8 @@ public record ClientOptions(
         boolean readOnly,
         Consumer<SessionState> stateListener,
         Consumer<String> troubleListener,
-        Map<String, String> properties) {
+        Map<String, String> properties,
+        List<Acl> defaultAcl) {
     /**
      * The property that, if {@code true}, requests an administrative session. A server that an operator has drained of
      * clients, and a leader with {@code leaderServes=no}, accept only such sessions. The property grants no permission.
@@ -61,7 +65,24 @@ public record ClientOptions(
     /** The property with the scheme of the {@link #TOKEN_FILE}; {@code jwt} by default. */
     public static final String TOKEN_SCHEME = "zookit.client.tokenScheme";
 
+    /**
+     * The property with the default ACL, as comma-separated entries of the form {@code scheme:id:permissions}, such as {@code auth::cdrwa}.
+     * {@link #withDefaultAcl} takes precedence.
+     */
+    public static final String DEFAULT_ACL = "zookit.client.defaultAcl";
+
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Creates options without a default ACL. */
+    public ClientOptions(
+            String servers,
+            Duration sessionTimeout,
+            boolean readOnly,
+            Consumer<SessionState> stateListener,
+            Consumer<String> troubleListener,
+            Map<String, String> properties) {
+        this(servers, sessionTimeout, readOnly, stateListener, troubleListener, properties, List.of());
+    }
 
     /** Creates options without a listener for connection failures. */
     public ClientOptions(
@@ -80,31 +101,48 @@ public record ClientOptions(
 
     /** Returns a copy with another connect string. */
     public ClientOptions withServers(String others) {
-        return new ClientOptions(others, sessionTimeout, readOnly, stateListener, troubleListener, properties);
+        return new ClientOptions(
+                others, sessionTimeout, readOnly, stateListener, troubleListener, properties, defaultAcl);
     }
 
     /** Returns a copy with another session timeout. */
     public ClientOptions withSessionTimeout(Duration timeout) {
-        return new ClientOptions(servers, timeout, readOnly, stateListener, troubleListener, properties);
+        return new ClientOptions(servers, timeout, readOnly, stateListener, troubleListener, properties, defaultAcl);
     }
 
     /** Returns a copy that accepts or rejects read-only servers. */
     public ClientOptions withReadOnly(boolean accepted) {
-        return new ClientOptions(servers, sessionTimeout, accepted, stateListener, troubleListener, properties);
+        return new ClientOptions(
+                servers, sessionTimeout, accepted, stateListener, troubleListener, properties, defaultAcl);
     }
 
     /** Returns a copy with another state listener. */
     public ClientOptions withStateListener(Consumer<SessionState> listener) {
-        return new ClientOptions(servers, sessionTimeout, readOnly, listener, troubleListener, properties);
+        return new ClientOptions(servers, sessionTimeout, readOnly, listener, troubleListener, properties, defaultAcl);
     }
 
     /** Returns a copy with another listener for connection failures. */
     public ClientOptions withTroubleListener(Consumer<String> listener) {
-        return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, listener, properties);
+        return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, listener, properties, defaultAcl);
     }
 
     /** Returns a copy with other TLS and SASL properties. */
     public ClientOptions withProperties(Map<String, String> given) {
-        return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, troubleListener, Map.copyOf(given));
+        return new ClientOptions(
+                servers, sessionTimeout, readOnly, stateListener, troubleListener, Map.copyOf(given), defaultAcl);
+    }
+
+    /**
+     * Returns a copy with the ACL of znodes that {@code create}, {@code createWithParents} and {@link Change.Create} create without an explicit
+     * one. Recipes ignore it. Without a default ACL, those znodes are open to everyone.
+     *
+     * @throws IllegalArgumentException if the ACL is empty
+     */
+    public ClientOptions withDefaultAcl(List<Acl> acl) {
+        if (acl.isEmpty()) {
+            throw new IllegalArgumentException("The default ACL is empty");
+        }
+        return new ClientOptions(
+                servers, sessionTimeout, readOnly, stateListener, troubleListener, properties, List.copyOf(acl));
     }
 }

@@ -13,8 +13,9 @@ import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,7 @@ final class ClientSession {
     private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
     private static final Duration TIMEOUT_MAX = Duration.ofMillis(Integer.MAX_VALUE);
 
+    private final SessionSeries series;
     private final int requestedTimeout;
     private final boolean readOnlyAccepted;
     private final ServerList servers;
@@ -81,12 +83,13 @@ final class ClientSession {
     private final Heartbeats heartbeats;
     private final WatcherDispatcher watchers;
     private final RequestDispatcher requests;
-    private final Credentials credentials = new Credentials();
+    private final Credentials credentials;
     private final SessionCredentials sessionCredentials;
-    private final ConnectFailures connectFailures = new ConnectFailures();
+    private final ConnectFailures connectFailures;
     private final HistoryPosition position = new HistoryPosition();
+    private final KeeperProtocol keeper;
+    private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
 
-    private final KeeperProtocol keeper = new KeeperProtocol();
     private Link link = Link.DOWN;
     /** Whether {@link ClientOptions#FAIL_IF_REFUSED} is set, and no server has accepted a connection yet. */
     private boolean failsIfRefused;
@@ -95,22 +98,32 @@ final class ClientSession {
     private long connectSentAt;
     private long closeDeadline = NEVER;
     private @Nullable SaslHandshake sasl;
-    private LongConsumer lossListener = settledZxid -> {};
 
-    ClientSession(ClientOptions options, ServerList servers, Callbacks callbacks) {
+    /** Creates the next session of a series. */
+    ClientSession(SessionSeries series, ServerList servers, Callbacks callbacks) {
+        ClientOptions options = series.options;
+        this.series = series;
+        this.credentials = series.credentials;
+        this.connectFailures = series.connectFailures;
+        this.keeper = series.keeper;
         this.requestedTimeout = timeoutMillis(options.sessionTimeout());
         this.readOnlyAccepted = options.readOnly();
-        this.failsIfRefused = Boolean.parseBoolean(options.properties().get(ClientOptions.FAIL_IF_REFUSED));
+        this.failsIfRefused =
+                series.isEmpty() && Boolean.parseBoolean(options.properties().get(ClientOptions.FAIL_IF_REFUSED));
         this.servers = servers;
         this.sessionCredentials = new SessionCredentials(options);
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
-        this.stateHolder = new SessionStateHolder(callbacks, options.stateListener());
+        this.stateHolder = new SessionStateHolder(callbacks, options.stateListener(), series.directListeners);
         this.timers = new SessionTimers(requestedTimeout);
         this.heartbeats = new Heartbeats(frames, timers);
         this.watchers = new WatcherDispatcher(servers, callbacks);
         this.requests =
                 new RequestDispatcher(watchers, sessionCredentials, frames, heartbeats, timers, stateHolder, callbacks);
+        if (!series.isEmpty()) {
+            requests.syncFirst();
+        }
+        series.add(this);
     }
 
     /** Validates the timeout. With zero, every request would time out before the client has connected. */
@@ -122,12 +135,13 @@ final class ClientSession {
         return (int) timeout.toMillis();
     }
 
-    /**
-     * Sets the listener for connection losses. The listener runs on the callback thread and receives the zxid up to
-     * which all events have arrived.
-     */
-    void onLoss(LongConsumer listener) {
-        lossListener = listener;
+    SessionSeries series() {
+        return series;
+    }
+
+    /** See {@link Client#attachment}. Thread-safe. */
+    Map<Class<?>, Object> attachments() {
+        return attachments;
     }
 
     /** Enables the fallback to a handshake that ClickHouse Keeper accepts. Call before the first connection. */
@@ -154,9 +168,9 @@ final class ClientSession {
         return stateHolder.state();
     }
 
-    /** Returns the state listeners that run on the I/O thread. Thread-safe. */
-    StateListeners directListeners() {
-        return stateHolder.directListeners();
+    /** See {@link SessionTimers#shortestTimeoutMillis}. Thread-safe. */
+    int shortestTimeoutMillis() {
+        return timers.shortestTimeoutMillis();
     }
 
     /** See {@link SessionTimers#timeoutMillis}. */
@@ -166,9 +180,15 @@ final class ClientSession {
 
     /** Whether the session is connected to a quorum and its lease is valid. Thread-safe. */
     boolean isCertain(long now) {
+        return certainMillis(now) > 0;
+    }
+
+    /** Returns how long {@link #isCertain} stays true without a further response. Thread-safe. */
+    long certainMillis(long now) {
         // Read the lease before the state. Otherwise a lease renewed by a read-only server could be combined with an
         // earlier CONNECTED state.
-        return timers.isLeaseValid(now) && stateHolder.state() == SessionState.CONNECTED;
+        long millis = timers.leaseMillis(now);
+        return stateHolder.state() == SessionState.CONNECTED ? millis : 0;
     }
 
     /** Makes {@link #isCertain} false permanently. Thread-safe. */
@@ -326,7 +346,7 @@ final class ClientSession {
         connectFailures.add(reason);
         frames.out().clear();
         long settledZxid = position.settled();
-        callbacks.later(() -> lossListener.accept(settledZxid));
+        callbacks.later(() -> series.lossListener.accept(settledZxid));
         if (requests.lost(reason, now)) {
             end(SessionState.CLOSED);
         }
@@ -402,7 +422,7 @@ final class ClientSession {
         if (link == Link.DOWN) {
             failWaitingCalls(now);
             if (sessionCredentials.isKnownToAll() && now >= timers.expiryDeadline()) {
-                end(SessionState.EXPIRED);
+                expire();
             }
             return null;
         }
@@ -434,7 +454,11 @@ final class ClientSession {
         if (grantedTimeout == 0) {
             // The session no longer exists. If the client was closing it, report CLOSED: the close request may have
             // succeeded, and its response may have been lost with the previous connection.
-            end(closeDeadline == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
+            if (closeDeadline == NEVER) {
+                expire();
+            } else {
+                end(SessionState.CLOSED);
+            }
             return;
         }
         if (link == Link.CHECKING_EXPIRY) {
@@ -503,6 +527,21 @@ final class ClientSession {
     /** Ends the session locally, without notifying the server. */
     void abandon() {
         end(SessionState.CLOSED);
+    }
+
+    /** Ends the session because it has expired. A long-lived client continues with a new session, unless it is being closed. */
+    private void expire() {
+        if (!series.isLongLived || stateHolder.isOver()) {
+            end(SessionState.EXPIRED);
+        } else if (closeDeadline != NEVER) {
+            end(SessionState.CLOSED);
+        } else {
+            // The successor comes first, so that no callback sees the client in a final state.
+            ClientSession successor = new ClientSession(series, servers, callbacks);
+            end(SessionState.EXPIRED);
+            watchers.removeAll();
+            successor.stateHolder.publish(SessionState.CONNECTING);
+        }
     }
 
     private void end(SessionState finalState) {

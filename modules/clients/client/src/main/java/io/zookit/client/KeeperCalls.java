@@ -10,11 +10,9 @@ import java.util.function.Supplier;
 /** Sends the operations of ClickHouse Keeper, if the connected server announces them. Thread-safe. */
 final class KeeperCalls {
     private final RequestSender sender;
-    private final KeeperFeatures features;
 
-    KeeperCalls(RequestSender sender, KeeperFeatures features) {
+    KeeperCalls(RequestSender sender) {
         this.sender = sender;
-        this.features = features;
     }
 
     CompletableFuture<String> deleteAtomically(String path, int znodesMax) {
@@ -62,7 +60,9 @@ final class KeeperCalls {
                             ? CompletableFuture.failedFuture(failure)
                             : CompletableFuture.completedFuture(Optional.empty()));
         };
-        return features.areKnown() ? list.get() : readFeatures(path).thenCompose(flags -> list.get());
+        return sender.session().features().areKnown()
+                ? list.get()
+                : readFeatures(path).thenCompose(flags -> list.get());
     }
 
     /** Reads the feature flags of the connected server, and records them for its connection. */
@@ -70,7 +70,7 @@ final class KeeperCalls {
         Call<Integer> call =
                 sender.call(OpCode.GET_DATA, path, RequestEncoder.pathWithoutWatch(KeeperProtocol.FLAGS_PATH), body -> {
                     int flags = KeeperProtocol.featureFlags(body);
-                    features.set(flags);
+                    sender.session().features().set(flags);
                     return flags;
                 });
         call.readsFeatures = true;

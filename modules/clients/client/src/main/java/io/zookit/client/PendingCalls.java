@@ -29,6 +29,11 @@ final class PendingCalls {
         unsent.add(call);
     }
 
+    /** Queues a request ahead of all others. */
+    void holdFirst(Call<?> call) {
+        unsent.addFirst(call);
+    }
+
     /** Assigns an xid to a request and records it as outstanding. */
     void send(Call<?> call) {
         call.xid = nextXid();

@@ -2,11 +2,14 @@ package io.zookit.client;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.model.ZnodePath;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.RequestEncoder;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends the requests of a session, matches their responses, and tracks the watches that they set and remove.
@@ -35,6 +38,7 @@ final class RequestDispatcher {
     private boolean supportsRemoveWatches = true;
 
     private volatile boolean independentWatches;
+    private boolean needsSync;
 
     /**
      * @param sessionCredentials provides the capabilities of the connected server
@@ -132,8 +136,31 @@ final class RequestDispatcher {
         SetWatchesBatches batches = watchers.parts(SET_WATCHES_BYTES, settledZxid);
         List<byte[]> bodies = batches.bodies();
         bodies.forEach(body -> frames.write(Xid.SET_WATCHES, batches.operation(), body));
+        if (needsSync) {
+            calls.holdFirst(syncCall());
+        }
         sendWaiting(now);
         return bodies.size();
+    }
+
+    /**
+     * Makes each connection start with a sync until one succeeds, so that this session reads nothing older than its predecessor has. A server can
+     * create a local session while it lags. Passing on the last zxid instead would lock the client out of an ensemble with older data.
+     */
+    void syncFirst() {
+        needsSync = true;
+    }
+
+    private Call<?> syncCall() {
+        Call<Boolean> call = new Call<>(
+                OpCode.SYNC,
+                "",
+                RequestEncoder.path(ZnodePath.ROOT),
+                response -> needsSync = false,
+                new CompletableFuture<>(),
+                new OutstandingBytesLimit(1));
+        call.forThisConnection = true;
+        return call;
     }
 
     /** Handles a ping response. */

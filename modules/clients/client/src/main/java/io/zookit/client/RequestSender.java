@@ -20,28 +20,52 @@ final class RequestSender implements StreamCalls.SessionThreads {
     private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
     private final ServerList servers;
-    private final ClientSession session;
+    private final SessionSeries series;
+    /** The only session in which to send, or null to use whichever is the latest when the I/O thread takes the request. */
+    private final @Nullable ClientSession bound;
+
     private final ClientEnvironment environment;
     private final SessionExecutor driver;
     private final Delivery delivery;
-    private final OutstandingBytesLimit bytesLimit = new OutstandingBytesLimit(WAITING_BYTES_MAX);
+    private final OutstandingBytesLimit bytesLimit;
 
-    RequestSender(
-            ServerList servers,
-            ClientSession session,
-            ClientEnvironment environment,
-            SessionExecutor driver,
-            Delivery delivery) {
+    RequestSender(ServerList servers, SessionSeries series, ClientEnvironment environment, SessionExecutor driver) {
         this.servers = servers;
-        this.session = session;
+        this.series = series;
+        this.bound = null;
         this.environment = environment;
         this.driver = driver;
+        this.delivery = Delivery.QUEUED;
+        this.bytesLimit = new OutstandingBytesLimit(WAITING_BYTES_MAX);
+    }
+
+    private RequestSender(
+            RequestSender base, Delivery delivery, @Nullable ClientSession bound, OutstandingBytesLimit bytesLimit) {
+        this.servers = base.servers;
+        this.series = base.series;
+        this.bound = bound;
+        this.environment = base.environment;
+        this.driver = base.driver;
         this.delivery = delivery;
+        this.bytesLimit = bytesLimit;
     }
 
     /** Returns a sender for the same session. It has its own size limit, which undelivered responses of this one cannot use up. */
     RequestSender with(Delivery other) {
-        return new RequestSender(servers, session, environment, driver, other);
+        return new RequestSender(this, other, bound, new OutstandingBytesLimit(WAITING_BYTES_MAX));
+    }
+
+    /** Returns a sender that shares this one's size limit, and whose requests fail once the given session has ended. */
+    RequestSender boundTo(ClientSession session) {
+        return new RequestSender(this, delivery, session, bytesLimit);
+    }
+
+    ClientSession session() {
+        return bound == null ? series.latest() : bound;
+    }
+
+    boolean isLongLived() {
+        return series.isLongLived && bound == null;
     }
 
     boolean isCallbackThread() {
@@ -70,7 +94,7 @@ final class RequestSender implements StreamCalls.SessionThreads {
     }
 
     <T> CompletableFuture<T> send(Call<T> call) {
-        return admit(call, () -> session.submit(call, now()));
+        return admit(call, () -> session().submit(call, now()));
     }
 
     <T> CompletableFuture<T> read(
@@ -143,20 +167,20 @@ final class RequestSender implements StreamCalls.SessionThreads {
     CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
         byte[] own = secret.clone();
         Call<Boolean> call = call(OpCode.AUTH, "", new byte[0], response -> true);
-        return admit(call, () -> session.authenticate(scheme, own, call, now()));
+        return admit(call, () -> session().authenticate(scheme, own, call, now()));
     }
 
     void close() {
-        session.releaseLease();
+        series.latest().releaseLease();
         Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], response -> true);
-        driver.execute(() -> session.close(call, CLOSE_TIMEOUT_MILLIS, now()));
+        driver.execute(() -> series.latest().close(call, CLOSE_TIMEOUT_MILLIS, now()));
         // Without a response, the servers end the session after its timeout.
         driver.awaitTermination(TimeUnit.SECONDS.toMillis(1) + CLOSE_TIMEOUT_MILLIS);
     }
 
     @Override
     public void execute(StreamCalls.Step step) {
-        driver.execute(() -> step.run(session, now()));
+        driver.execute(() -> step.run(session(), now()));
     }
 
     @Override

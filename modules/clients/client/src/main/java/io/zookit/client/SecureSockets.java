@@ -45,7 +45,7 @@ public final class SecureSockets extends SSLSocketFactory {
      */
     public Client connect(ClientOptions options) {
         return ClientConnector.connect(
-                options, InetAddress::getAllByName, properties -> TlsConnector.security(tls, properties));
+                options, false, InetAddress::getAllByName, properties -> TlsConnector.security(tls, properties));
     }
 
     /** Creates a client-mode engine for a non-blocking connection to a server. */

@@ -11,7 +11,7 @@ public enum SessionState {
     /**
      * The session has expired and its ephemeral znodes are deleted. The client also enters this state if no server has
      * accepted a connection for so long that the session must have expired, unless all servers were down. The client cannot be
-     * used any more.
+     * used any more, unless it is {@linkplain Client#connectLongLived long-lived}.
      */
     EXPIRED,
     /** Authentication has failed. The client cannot be used any more. */
@@ -19,7 +19,7 @@ public enum SessionState {
     /** The client was closed. */
     CLOSED;
 
-    /** Returns whether this state is terminal, so that all further requests fail. */
+    /** Returns whether this state ends a session, so that all further requests in it fail. */
     public boolean isFinal() {
         return this == EXPIRED || this == AUTH_FAILED || this == CLOSED;
     }

@@ -7,13 +7,15 @@ import java.util.function.Consumer;
 final class SessionStateHolder {
     private final ClientSession.Callbacks callbacks;
     private final Consumer<SessionState> listener;
-    private final StateListeners directListeners = new StateListeners();
+    private final StateListeners directListeners;
     private volatile SessionState state = SessionState.CONNECTING;
     /** The reason why authentication failed. */
     private String refusal = "";
 
     /** @param listener receives each state after the initial one, on the callback thread */
-    SessionStateHolder(ClientSession.Callbacks callbacks, Consumer<SessionState> listener) {
+    SessionStateHolder(
+            ClientSession.Callbacks callbacks, Consumer<SessionState> listener, StateListeners directListeners) {
+        this.directListeners = directListeners;
         this.callbacks = callbacks;
         this.listener = listener;
     }
@@ -23,10 +25,6 @@ final class SessionStateHolder {
         return state;
     }
 
-    StateListeners directListeners() {
-        return directListeners;
-    }
-
     boolean isOver() {
         return state.isFinal();
     }
@@ -34,9 +32,13 @@ final class SessionStateHolder {
     void transitionTo(SessionState next) {
         if (next != state) {
             state = next;
-            callbacks.later(() -> listener.accept(next));
-            callbacks.direct(() -> directListeners.accept(next));
+            publish(next);
         }
+    }
+
+    void publish(SessionState next) {
+        callbacks.later(() -> listener.accept(next));
+        callbacks.direct(() -> directListeners.accept(next));
     }
 
     /** Records why authentication failed, before the session ends for that reason. */

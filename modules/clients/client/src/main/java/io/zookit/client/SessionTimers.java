@@ -1,7 +1,8 @@
 package io.zookit.client;
 
 /**
- * Computes the ping, read-timeout, expiry and lease deadlines of a session. Only {@link #isLeaseValid} and {@link #releaseLease} are thread-safe.
+ * Computes the ping, read-timeout, expiry and lease deadlines of a session. Only {@link #leaseMillis}, {@link #shortestTimeoutMillis} and
+ * {@link #releaseLease} are thread-safe.
  *
  * <p>The <em>lease</em> is the period in which the session cannot have expired. It lasts two thirds of the session
  * timeout; the remaining third gives the server time to report the session's activity to the leader. The lease is
@@ -12,12 +13,12 @@ package io.zookit.client;
 final class SessionTimers {
     private static final long NONE = Long.MIN_VALUE;
 
-    private int timeout;
+    private volatile int timeout;
     /**
      * The shortest timeout granted so far. Members may grant different timeouts, and a new leader may apply any of
      * those timeouts.
      */
-    private int shortestGranted = Integer.MAX_VALUE;
+    private volatile int shortestGranted = Integer.MAX_VALUE;
     /** When the latest connection was opened or last delivered a frame. */
     private long lastActivity;
 
@@ -77,8 +78,15 @@ final class SessionTimers {
         released = true;
     }
 
-    boolean isLeaseValid(long now) {
-        return now < leaseEnd && !released;
+    /** Returns the remaining time of the lease, or 0 if it has ended. */
+    long leaseMillis(long now) {
+        long end = leaseEnd;
+        return now < end && !released ? end - now : 0;
+    }
+
+    /** Returns the timeout from which the lease is computed, or the requested one until a server has granted one. */
+    int shortestTimeoutMillis() {
+        return Math.min(timeout, shortestGranted);
     }
 
     void pingSent(long now) {

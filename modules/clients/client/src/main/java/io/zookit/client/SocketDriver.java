@@ -37,7 +37,6 @@ final class SocketDriver implements Runnable {
     /** After a connection that lasted this long, the client reconnects without a backoff. */
     private static final int STABLE_CONNECTION_MILLIS = 1_000;
 
-    private final ClientSession session;
     private final AddressSelector addresses;
     private final ClientSecurity security;
     private final CallbackThread callbacks;
@@ -50,6 +49,8 @@ final class SocketDriver implements Runnable {
     private final AtomicBoolean awake = new AtomicBoolean();
 
     private volatile boolean terminated;
+
+    private ClientSession session;
 
     /** The session's connection, unless the mover has taken it over. */
     private @Nullable ServerChannel channel;
@@ -119,7 +120,7 @@ final class SocketDriver implements Runnable {
     @Override
     public void run() {
         try (selector) {
-            while (!session.state().isFinal()) {
+            while (!session.state().isFinal() || switchToSuccessor()) {
                 runOnce();
             }
             flush();
@@ -127,12 +128,24 @@ final class SocketDriver implements Runnable {
             LOG.error("The client's selector failed", failure);
         } finally {
             // Fail all pending requests, whatever has ended this thread.
-            session.abandon();
+            session.series().latest().abandon();
             writableProbe.stop();
             close("the session has ended");
             terminated = true;
             runTasksAfterEnd();
         }
+    }
+
+    /** Continues with the session that has replaced the ended one, and returns whether there is one. */
+    private boolean switchToSuccessor() {
+        ClientSession latest = session.series().latest();
+        if (latest == session) {
+            return false;
+        }
+        close("the session has expired");
+        session = latest;
+        failedAttempts = 0;
+        return true;
     }
 
     private void runOnce() throws IOException {

@@ -19,9 +19,12 @@ public final class SteppedClient {
 
     private final ServerList servers;
     private final StateListeners stateListeners = new StateListeners();
-    private final ClientSession session;
+    private final SessionSeries series;
     private final ChangeStreams streams;
     private final Queue<Runnable> steps = new ArrayDeque<>();
+    /** The session of the current connection. */
+    private ClientSession session;
+
     private long now;
     private boolean delivering;
     private byte[] unfinished = new byte[0];
@@ -31,41 +34,48 @@ public final class SteppedClient {
      * @param warnings receives the warnings that a normal client logs
      */
     public SteppedClient(ClientOptions options, Consumer<String> warnings) {
-        servers = ServerList.parse(options.servers(), new Random(0));
-        streams = new ChangeStreams(new StreamCalls(servers, new StreamCalls.SessionThreads() {
-            @Override
-            public void execute(StreamCalls.Step step) {
-                step.run(session(), now);
-            }
+        this(options, false, warnings);
+    }
 
-            @Override
-            public void later(Runnable step) {
-                steps.add(step);
-            }
-        }));
-        session = new ClientSession(
+    /** @param isLongLived see {@link Client#connectLongLived}. After an expiry, {@link #tick} requests that the connection be closed */
+    public SteppedClient(ClientOptions options, boolean isLongLived, Consumer<String> warnings) {
+        servers = ServerList.parse(options.servers(), new Random(0));
+        streams = new ChangeStreams(
+                new StreamCalls(servers, new StreamCalls.SessionThreads() {
+                    @Override
+                    public void execute(StreamCalls.Step step) {
+                        step.run(latest(), now);
+                    }
+
+                    @Override
+                    public void later(Runnable step) {
+                        steps.add(step);
+                    }
+                }),
+                isLongLived);
+        series = new SessionSeries(
                 options.withStateListener(state -> {
                     streams.state(state);
                     options.stateListener().accept(state);
                     stateListeners.accept(state);
                 }),
-                servers,
-                new ClientSession.Callbacks() {
-                    @Override
-                    public void later(Runnable step) {
-                        steps.add(step);
-                    }
+                isLongLived);
+        session = new ClientSession(series, servers, new ClientSession.Callbacks() {
+            @Override
+            public void later(Runnable step) {
+                steps.add(step);
+            }
 
-                    @Override
-                    public void warn(String problem) {
-                        warnings.accept(problem);
-                    }
-                });
-        session.onLoss(streams::lost);
+            @Override
+            public void warn(String problem) {
+                warnings.accept(problem);
+            }
+        });
+        series.lossListener = streams::lost;
     }
 
-    private ClientSession session() {
-        return session;
+    private ClientSession latest() {
+        return series.latest();
     }
 
     /**
@@ -76,7 +86,7 @@ public final class SteppedClient {
      * @param executor runs each task later, in order, on the thread that drives this object. A task may produce output
      */
     public Client asClient(ClientEnvironment environment, Executor executor) {
-        return new Client(servers, session, stateListeners, environment, new SessionExecutor() {
+        return new Client(servers, series, stateListeners, environment, new SessionExecutor() {
             @Override
             public void execute(Runnable task) {
                 executor.execute(() -> {
@@ -138,6 +148,7 @@ public final class SteppedClient {
     public void disconnected(String why, long nowMillis) {
         now = nowMillis;
         session.disconnected(why, now);
+        session = latest();
         deliver();
     }
 
@@ -169,14 +180,18 @@ public final class SteppedClient {
      */
     public @Nullable String tick(long nowMillis) {
         now = nowMillis;
-        String gone = session.tick(now);
+        String gone = session == latest() ? session.tick(now) : "the session has expired";
+        if (gone == null) {
+            // A session that has expired in this call had no connection.
+            session = latest();
+        }
         deliver();
         return gone;
     }
 
     /** Returns the time at which to call {@link #tick} next. */
     public long nextTick() {
-        return session.nextTick();
+        return session == latest() ? session.nextTick() : now;
     }
 
     /** Removes and returns the bytes to send to the server. Any other call may produce output. */
@@ -188,7 +203,7 @@ public final class SteppedClient {
 
     /** Returns the current session state. */
     public SessionState state() {
-        return session.state();
+        return latest().state();
     }
 
     private void deliver() {

@@ -1,7 +1,8 @@
 package io.zookit.client;
 
 /**
- * A notification to a watcher: a znode has changed, or this client has removed the watch.
+ * A notification to a watcher: a znode has changed, or the watch is gone, because this client has removed it or a long-lived
+ * client has replaced its session.
  *
  * @param type the kind of event
  * @param path the path of the znode, without the chroot

@@ -56,6 +56,11 @@ final class WatcherDispatcher {
                 .forEach((type, watchers) -> dispatch(watchers, type, watchRemoval.path(), WatchEvent.NO_ZXID));
     }
 
+    /** Removes and notifies all watchers. */
+    void removeAll() {
+        watches.paths().forEach(path -> remove(new Call.WatchRemoval(WatchType.ANY, path, true)));
+    }
+
     /**
      * Removes one watcher.
      *

@@ -87,6 +87,13 @@ final class Watches {
         return removedByType;
     }
 
+    /** Returns a copy of the watched paths. */
+    Set<String> paths() {
+        Set<String> paths = new LinkedHashSet<>();
+        byKind.values().forEach(watchers -> paths.addAll(watchers.keySet()));
+        return paths;
+    }
+
     /** Returns the requests that restore all watches, split to fit any server's size limit. */
     SetWatchesBatches parts(int bytesMax, long lastZxid) {
         boolean persistent = !byPath(Kind.PERSISTENT).isEmpty()

@@ -65,7 +65,7 @@ class ConnectingTest {
         try (HandshakeOnlyServer first = HandshakeOnlyServer.start(here, 0);
                 HandshakeOnlyServer second = HandshakeOnlyServer.start(there, first.port());
                 Client client = ClientConnector.connect(
-                        options("zk.invalid:" + first.port()), host -> new InetAddress[] {current.get()})) {
+                        options("zk.invalid:" + first.port()), false, host -> new InetAddress[] {current.get()})) {
             await(SessionState.CONNECTED);
             assertEquals(0, second.greeted.size());
             current.set(there);
@@ -145,7 +145,7 @@ class ConnectingTest {
     @Test
     void unreachableServersAreReportedWithTheCause() {
         try (Client client = ClientConnector.connect(
-                ClientOptions.of("nowhere.invalid:2181").withSessionTimeout(Duration.ofMillis(100)), host -> {
+                ClientOptions.of("nowhere.invalid:2181").withSessionTimeout(Duration.ofMillis(100)), false, host -> {
                     throw new UnknownHostException(host);
                 })) {
             ClientException failure =

@@ -38,7 +38,7 @@ class ReceivingTest {
                         new LoopbackServer(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), LONG_BODY);
                 CallbackThread callbacks = new CallbackThread("test")) {
             ClientOptions options = ClientOptions.of(server.address());
-            ClientSession session = new ClientSession(options, servers, callbacks);
+            ClientSession session = new ClientSession(new SessionSeries(options, false), servers, callbacks);
             SocketDriver driver = new SocketDriver(
                     session,
                     new AddressSelector(

@@ -176,7 +176,10 @@ class SecureConnectionTest {
                     List.of(new Server("127.0.0.1", silent.getLocalPort()), new Server("127.0.0.1", port)), "");
             CallbackThread callbacks = new CallbackThread("test");
             ClientSession session = new ClientSession(
-                    ClientOptions.of("any").withSessionTimeout(Duration.ofMillis(TIMEOUT_MILLIS)), servers, callbacks);
+                    new SessionSeries(
+                            ClientOptions.of("any").withSessionTimeout(Duration.ofMillis(TIMEOUT_MILLIS)), false),
+                    servers,
+                    callbacks);
             SocketDriver driver = new SocketDriver(
                     session,
                     new AddressSelector(servers.servers(), InetAddress::getAllByName, new Random(1)),

@@ -24,10 +24,12 @@ abstract class SessionWithoutSocket {
     final List<String> connectFailures = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
     final ClientSession session = new ClientSession(
-            ClientOptions.of("one/app")
-                    .withSessionTimeout(Duration.ofMillis(TIMEOUT))
-                    .withStateListener(states::add)
-                    .withTroubleListener(connectFailures::add),
+            new SessionSeries(
+                    ClientOptions.of("one/app")
+                            .withSessionTimeout(Duration.ofMillis(TIMEOUT))
+                            .withStateListener(states::add)
+                            .withTroubleListener(connectFailures::add),
+                    false),
             ServerList.parse("one/app", new Random(1)),
             new ClientSession.Callbacks() {
                 @Override
