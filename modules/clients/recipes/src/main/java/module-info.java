@@ -1,7 +1,7 @@
 /**
  * Coordination recipes for the Zookit client: configuration, load balancing, sequence numbers, barriers, group membership, leader election,
- * locks and queues. Any response can be lost, so a recipe finds its znode by a unique id in the name. Time, randomness, timers and blocking
- * come only from {@code Client.environment()}, so that the simulator can run the recipes.
+ * locks, queues and caches. Any response can be lost, so a recipe finds its znode by a unique id in the name. Time, randomness, timers, threads and
+ * blocking come only from {@code Client.environment()}, so that the simulator can run the recipes.
  */
 module io.zookit.recipes {
     requires transitive io.zookit.client;

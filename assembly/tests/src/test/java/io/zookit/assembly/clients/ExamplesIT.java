@@ -1,18 +1,28 @@
 package io.zookit.assembly.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Waiting;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -167,15 +177,62 @@ class ExamplesIT {
                 "both began and ended together");
     }
 
-    private void assertPrints(String example, String... lines) throws InterruptedException {
-        List<String> command = List.of(
+    @Test
+    void theServiceFollowsItsConfigurationFailsOverAndIsFenced() throws Exception {
+        assertTrue(Files.readAllLines(EXAMPLES.resolve("Service.java")).size() <= 35);
+        try (Client client = Client.connect(server)) {
+            ZooKeeper zk = client.zk();
+            zk.create("/report", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            try (Link link = Link.to(server.clientPort());
+                    Running first = start("Service", link.connectString(), "first")) {
+                long firstToken = awaitReport(zk, "hello");
+                try (Running second = start("Service", server.connectString(), "second")) {
+                    Waiting.until(() -> zk.getChildren("/leader", false).size() == 2, second::text);
+                    String leader = zk.getChildren("/leader", false).stream()
+                            .min(Comparator.comparing(name -> name.substring(name.lastIndexOf('-'))))
+                            .orElseThrow();
+                    link.cut();
+                    first.awaitLine("standing by");
+                    // Saves the wait for the session timeout.
+                    zk.delete("/leader/" + leader, -1);
+                    zk.create("/greeting", Client.bytes("hi"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                    assertTrue(awaitReport(zk, "hi") > firstToken);
+
+                    zk.setData("/report", Client.bytes(Long.MAX_VALUE + " later"), -1);
+                    second.awaitLine("standing by");
+                    assertEquals(Long.MAX_VALUE, awaitReport(zk, "later"));
+                    second.kill();
+                }
+            }
+            for (String path : List.of("/report", "/greeting", "/leader")) {
+                ZKUtil.deleteRecursive(zk, path);
+            }
+        }
+    }
+
+    /** Waits until the report has a text, and returns its token. */
+    private static long awaitReport(ZooKeeper zk, String text) throws Exception {
+        Waiting.until(() -> report(zk).endsWith(" " + text), () -> "the report " + text);
+        return Long.parseLong(report(zk).split(" ")[0]);
+    }
+
+    private static String report(ZooKeeper zk) throws Exception {
+        byte[] data = zk.getData("/report", false, null);
+        return data == null ? "" : Client.text(data);
+    }
+
+    private Running start(String... mainClassAndArguments) {
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                classes + File.pathSeparator + CLASS_PATH,
-                example,
-                server.connectString());
-        try (Running running = Running.start(directory, Map.of(), command)) {
+                classes + File.pathSeparator + CLASS_PATH));
+        command.addAll(List.of(mainClassAndArguments));
+        return Running.start(directory, Map.of(), command);
+    }
+
+    private void assertPrints(String example, String... lines) throws InterruptedException {
+        try (Running running = start(example, server.connectString())) {
             int exitCode = running.exitCode();
             assertEquals(String.join("\n", lines), running.text());
             assertEquals(0, exitCode);

@@ -35,12 +35,14 @@ final class Backoff {
         return cause != null && cause.code() == code;
     }
 
-    /** Returns whether the same request can succeed later: the connection was lost or the server was overloaded. */
-    static boolean isTransient(@Nullable Throwable failure) {
+    /** Returns whether the same request can succeed later: the connection was lost, the server was overloaded, or a new session follows. */
+    static boolean isTransient(Client client, @Nullable Throwable failure) {
         ClientException cause = cause(failure);
         return cause != null
                 && switch (cause.code()) {
                     case CONNECTION_LOSS, THROTTLED_OP, OPERATION_TIMEOUT, REQUEST_TIMEOUT -> true;
+                    case SESSION_EXPIRED ->
+                        client.isLongLived() && !client.state().isFinal();
                     default -> false;
                 };
     }
@@ -54,10 +56,14 @@ final class Backoff {
             immediateRetries++;
             request.run();
         } else {
-            long delay = delayMillis;
-            delayMillis = Math.min(DELAY_MILLIS_MAX, 2 * delay);
-            client.environment().schedule(() -> client.later(request), delay);
+            client.environment().schedule(() -> client.later(request), nextDelayMillis());
         }
+    }
+
+    long nextDelayMillis() {
+        long delay = delayMillis;
+        delayMillis = Math.min(DELAY_MILLIS_MAX, 2 * delay);
+        return delay;
     }
 
     /** Resets the delay and the retry count after a successful request. */

@@ -47,7 +47,7 @@ public final class Barrier implements AutoCloseable {
     public static Barrier enter(Client client, String path, int clients, @Nullable List<Acl> acl)
             throws InterruptedException {
         try {
-            return enterAndWait(client, path, clients, acl);
+            return enterAndWait(client.session(), path, clients, acl);
         } catch (ClientException failure) {
             Requests.throwIfInterrupt(failure);
             throw failure;

@@ -3,8 +3,11 @@ package io.zookit.recipes;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
+import io.zookit.client.WatchEvent;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +19,40 @@ import org.jspecify.annotations.Nullable;
 public final class Configuration implements AutoCloseable {
     private final Subscription<Data> subscription;
 
-    private Configuration(Client client, String path, Consumer<Data> listener, Consumer<ClientException> failed) {
+    /** @param fallback the value while the znode does not exist, or null if that is a failure */
+    private record ValueReader(
+            Client client, String path, @Nullable Data fallback) implements Subscription.Reader<Data> {
+        @Override
+        public CompletableFuture<Data> read(Consumer<WatchEvent> watcher) {
+            Data absent = fallback;
+            return client.get(path, watcher)
+                    .exceptionallyCompose(failure -> absent != null && Backoff.hasCode(failure, ErrorCode.NO_NODE)
+                            ? awaitCreation(watcher, absent)
+                            : CompletableFuture.failedFuture(failure));
+        }
+
+        private CompletableFuture<Data> awaitCreation(Consumer<WatchEvent> watcher, Data absent) {
+            return client.stat(path, watcher)
+                    .thenCompose(created -> read(watcher))
+                    .exceptionallyCompose(failure -> Backoff.hasCode(failure, ErrorCode.NO_NODE)
+                            ? CompletableFuture.completedFuture(absent)
+                            : CompletableFuture.failedFuture(failure));
+        }
+
+        @Override
+        public boolean isRepeated(Data previous, Data next) {
+            return CachedZnodes.isSameWrite(previous, next);
+        }
+    }
+
+    private Configuration(
+            Client client,
+            String path,
+            @Nullable Data fallback,
+            Consumer<Data> listener,
+            Consumer<ClientException> failed) {
         subscription =
-                Subscription.start(client, path, watcher -> client.direct().get(path, watcher), listener, failed);
+                Subscription.start(client, path, new ValueReader(client.direct(), path, fallback), listener, failed);
     }
 
     /**
@@ -30,11 +64,21 @@ public final class Configuration implements AutoCloseable {
      *
      * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
      *     receive only the last
-     * @param failed receives the failure that ends the subscription: the znode was deleted or became unreadable, or the session ended
+     * @param failed receives the failure that ends the subscription: the znode was deleted or became unreadable, or the client ended
      */
     public static Configuration follow(
             Client client, String path, Consumer<Data> listener, Consumer<ClientException> failed) {
-        return new Configuration(client, path, listener, failed);
+        return new Configuration(client, path, null, listener, failed);
+    }
+
+    /**
+     * Like {@link #follow}, but the znode need not exist. Before its creation and after its deletion, the value is the fallback, with a stat
+     * whose fields are all zero.
+     */
+    public static Configuration followOrDefault(
+            Client client, String path, byte[] fallback, Consumer<Data> listener, Consumer<ClientException> failed) {
+        Data absent = new Data(fallback.clone(), new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        return new Configuration(client, path, absent, listener, failed);
     }
 
     /** Returns the newest value received. */
@@ -55,6 +99,11 @@ public final class Configuration implements AutoCloseable {
      *     be determined
      */
     public static int publish(Client client, String path, UnaryOperator<byte @Nullable []> change) {
+        // A lost write of an earlier session could still be executed after a read in the next one.
+        return publishInSession(client.session(), path, change);
+    }
+
+    private static int publishInSession(Client client, String path, UnaryOperator<byte @Nullable []> change) {
         Requests requests = Requests.of(client);
         RetryLimit limit = requests.retryLimit();
         while (true) {

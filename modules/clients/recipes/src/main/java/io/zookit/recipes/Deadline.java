@@ -25,6 +25,10 @@ final class Deadline {
         return endNanos - environment.nanoTime();
     }
 
+    Duration remaining() {
+        return Duration.ofNanos(remainingNanos());
+    }
+
     /** Thrown when a response does not arrive in time. Never leaves this package. */
     static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;

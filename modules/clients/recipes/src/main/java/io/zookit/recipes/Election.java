@@ -1,6 +1,7 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Client;
+import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.model.Acl;
 import io.zookit.model.ZnodePath;
@@ -8,18 +9,33 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate in a leader election. Candidates lead one at a time, in the order of joining, until they resign or their session ends. Thread-safe. */
+/**
+ * A candidate in a leader election. Candidates lead one at a time, in the order of joining, until they resign or their session ends. Thread-safe.
+ *
+ * <p>After the session of a long-lived client has expired, {@link #awaitLead} joins again. {@link #campaign} does so by itself.
+ */
 public final class Election implements AutoCloseable {
     private static final String CANDIDATE = "candidate-";
 
     private final Client client;
-    private final WaitQueueEntry entry;
+    /** Appends an entry in the current session, within a timeout. */
+    private final Function<Duration, WaitQueueEntry> append;
 
-    private Election(Client client, WaitQueueEntry entry) {
+    private final AtomicReference<WaitQueueEntry> latest;
+    /** The first entry, until a later one has led. A former leader must not appear certain because it is waiting again. */
+    private volatile WaitQueueEntry entry;
+
+    private volatile boolean closed;
+
+    private Election(Client client, Function<Duration, WaitQueueEntry> append) {
         this.client = client;
-        this.entry = entry;
+        this.append = append;
+        this.entry = append.apply(Deadline.NO_LIMIT);
+        this.latest = new AtomicReference<>(entry);
     }
 
     /**
@@ -33,10 +49,54 @@ public final class Election implements AutoCloseable {
 
     /** Like {@link #join(Client, String, String)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Election join(Client client, String path, String name, @Nullable List<Acl> acl) {
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         byte[] data = name.getBytes(StandardCharsets.UTF_8);
+        List<Acl> ownAcl = acl == null ? null : List.copyOf(acl);
         return new Election(
-                client, WaitQueueEntry.append(client.direct(), requests, path, CANDIDATE, List.of(""), data));
+                client, timeout -> append(client, path, data, ownAcl, new Deadline(client.environment(), timeout)));
+    }
+
+    private static WaitQueueEntry append(
+            Client client, String path, byte[] data, @Nullable List<Acl> acl, Deadline deadline) {
+        while (true) {
+            Client session = client.direct().session();
+            try {
+                Requests requests =
+                        Requests.waiting(session, deadline.remaining()).withAcl(acl);
+                return WaitQueueEntry.append(session, requests, path, CANDIDATE, List.of(""), data);
+            } catch (ClientException failure) {
+                if (!Requests.isSessionReplaced(client, failure)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /**
+     * Joins like {@link #join}, and calls back at the start and the end of each <em>term</em>, until the candidacy is closed or the client ends.
+     * The callbacks have threads of their own, so neither other callbacks nor requests delay them. Later failures to join are logged and retried.
+     *
+     * <p>A term ends at a disconnect, when the candidacy or the client is closed, when {@code elected} throws, and a twelfth of the session
+     * timeout before {@link Client#isSessionCertain} would turn false. Within the limits of that method, {@code lost} is therefore called before
+     * another candidate can lead. If the session survives, the next term has the same token.
+     *
+     * @param elected starts a term. If it is still running at the end of the term, its thread is interrupted
+     * @param lost must stop the leader's work. It does not wait for an {@code elected} that is slow to return, and is then called a second time
+     *     after that has returned
+     */
+    public static Candidacy campaign(
+            Client client, String path, String name, Candidacy.Elected elected, Runnable lost) {
+        return campaign(client, path, name, elected, lost, null);
+    }
+
+    /** Like the other {@code campaign}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Candidacy campaign(
+            Client client,
+            String path,
+            String name,
+            Candidacy.Elected elected,
+            Runnable lost,
+            @Nullable List<Acl> acl) {
+        return Candidacy.start(client, path, () -> join(client, path, name, acl), elected, lost);
     }
 
     /**
@@ -54,7 +114,44 @@ public final class Election implements AutoCloseable {
      * @throws IllegalStateException if it resigns first
      */
     public boolean awaitLead(Duration patience) throws InterruptedException {
-        return entry.await(name -> true, Requests.waiting(client, patience));
+        Deadline deadline = new Deadline(client.environment(), patience);
+        while (true) {
+            WaitQueueEntry waiting = latest.get();
+            try {
+                boolean leads = waiting.await(name -> true, Requests.waiting(waiting.session(), deadline.remaining()));
+                if (leads) {
+                    entry = waiting;
+                }
+                return leads;
+            } catch (ClientException failure) {
+                if (!Requests.isSessionReplaced(client, failure)) {
+                    throw failure;
+                }
+            }
+            if (!replace(waiting, deadline)) {
+                return false;
+            }
+        }
+    }
+
+    /** Replaces the entry of an expired session, unless another thread has. Returns false at the deadline. */
+    private boolean replace(WaitQueueEntry expired, Deadline deadline) throws InterruptedException {
+        try {
+            WaitQueueEntry next = append.apply(deadline.remaining());
+            if (!latest.compareAndSet(expired, next) || closed) {
+                next.close();
+            }
+            return true;
+        } catch (Deadline.ExceededException exceeded) {
+            return false;
+        } catch (ClientException failure) {
+            Requests.throwIfInterrupt(failure);
+            throw failure;
+        }
+    }
+
+    WaitQueueEntry entry() {
+        return entry;
     }
 
     /** Returns the fencing token, which is larger for each later leader. */
@@ -94,6 +191,7 @@ public final class Election implements AutoCloseable {
     /** Resigns without blocking, so that the next candidate leads. */
     @Override
     public void close() {
-        entry.close();
+        closed = true;
+        latest.get().close();
     }
 }

@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the members of a group. Each member has a unique name and publishes a string, such as its address. It remains
- * a member until it leaves or its session ends. Thread-safe.
+ * a member until it leaves or its session ends. A long-lived client joins again whenever its znode is gone, as soon as the name
+ * is free. Thread-safe.
  */
 public final class Group implements AutoCloseable {
     private final Subscription<SortedMap<String, String>> subscription;
@@ -33,24 +35,27 @@ public final class Group implements AutoCloseable {
         subscription = Subscription.start(client, path, new GroupReader(client, path), listener, failed);
     }
 
+    /** The znode of a member in one session. */
+    record Entry(Client session, String path, long czxid) {
+        void delete() {
+            Cleanup.deleteOwned(session.direct(), path, czxid);
+        }
+    }
+
     /** A membership in the group, which lasts until this object is closed. */
     public static final class Member implements AutoCloseable {
-        private final Client client;
-        private final String path;
-        private final long czxid;
+        private final Runnable leave;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        private Member(Client client, String path, long czxid) {
-            this.client = client.direct();
-            this.path = path;
-            this.czxid = czxid;
+        private Member(Runnable leave) {
+            this.leave = leave;
         }
 
         /** Leaves the group without blocking. Further calls have no effect. */
         @Override
         public void close() {
             if (!closed.getAndSet(true)) {
-                Cleanup.deleteOwned(client, path, czxid);
+                leave.run();
             }
         }
     }
@@ -66,6 +71,19 @@ public final class Group implements AutoCloseable {
 
     /** Like {@link #join(Client, String, String, String)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Optional<Member> join(Client client, String path, String name, String text, @Nullable List<Acl> acl) {
+        Supplier<Optional<Entry>> join = () -> create(client.session(), path, name, text, acl);
+        return join.get().map(entry -> {
+            if (!client.isLongLived()) {
+                return new Member(entry::delete);
+            }
+            Rejoining rejoining = new Rejoining(client, entry, join);
+            rejoining.start();
+            return new Member(rejoining::close);
+        });
+    }
+
+    private static Optional<Entry> create(
+            Client client, String path, String name, String text, @Nullable List<Acl> acl) {
         String own = ZnodePath.child(path, name);
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         List<Acl> ownAcl = requests.aclBelow(path, InheritedAcl.Use.DATA);
@@ -97,7 +115,7 @@ public final class Group implements AutoCloseable {
                 Optional<Stat> there = requests.ifExists(() -> client.direct().stat(own, null));
                 if (there.isPresent()) {
                     return isOwn(client, there.get())
-                            ? Optional.of(new Member(client, own, there.get().czxid()))
+                            ? Optional.of(new Entry(client, own, there.get().czxid()))
                             : Optional.empty();
                 }
             }

@@ -1,7 +1,6 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Client;
-import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
@@ -16,8 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of a group's members. A persistent recursive watch names each member that changes, so only that member is
@@ -29,8 +26,6 @@ import org.slf4j.LoggerFactory;
  * <p>If the server does not support both watches, as Apache ZooKeeper before 3.9, all members are read after each change.
  */
 final class GroupReader implements Subscription.Reader<SortedMap<String, String>> {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupReader.class);
-
     private enum Watch {
         NONE,
         RECURSIVE,
@@ -93,38 +88,17 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
             case RECURSIVE -> CompletableFuture.allOf();
             case ONE_TIME ->
                 CompletableFuture.allOf(ifExists(client.stat(path, watcher)), ifExists(client.children(path, watcher)));
-            case NONE -> setBestWatch(watcher, new RetryLimit(() -> false));
+            case NONE -> setBestWatch(watcher);
         };
     }
 
-    /**
-     * Sets the most capable watch that the server supports. Repeated connection losses count as missing support, because a server may disconnect on
-     * an unknown request.
-     */
-    private CompletableFuture<Void> setBestWatch(Consumer<WatchEvent> watcher, RetryLimit limit) {
-        return setPersistentWatches(watcher)
-                .thenRun(() -> watch = Watch.RECURSIVE)
-                .exceptionallyCompose(failure -> {
-                    ClientException cause = Backoff.cause(failure);
-                    if (cause != null && limit.allows(cause)) {
-                        return setBestWatch(watcher, limit);
-                    }
-                    if (Backoff.isTransient(failure) && !Backoff.hasCode(failure, ErrorCode.CONNECTION_LOSS)) {
-                        return CompletableFuture.failedFuture(failure);
-                    }
-                    LOG.info(
-                            "Cannot set a recursive watch on {}: {}. Reading all members after each change",
-                            path,
-                            failure.getMessage());
-                    watch = Watch.ONE_TIME;
+    private CompletableFuture<Void> setBestWatch(Consumer<WatchEvent> watcher) {
+        return RecursiveWatch.trySet(client, path, () -> client.watch(path, WatchMode.PERSISTENT, watcher)
+                        .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher)))
+                .thenCompose(isSet -> {
+                    watch = isSet ? Watch.RECURSIVE : Watch.ONE_TIME;
                     return setWatch(watcher);
                 });
-    }
-
-    private CompletableFuture<String> setPersistentWatches(Consumer<WatchEvent> watcher) {
-        return Requests.checkRecursiveWatches(client, path)
-                .thenCompose(supported -> client.watch(path, WatchMode.PERSISTENT, watcher))
-                .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher));
     }
 
     /** Reads all members again. The group's znode may be missing: servers delete it some time after the last member has left. */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * fencing token ({@link #token}) with each write, and make the protected resource reject any token below the highest
  * that it has seen.
  *
+ * <p>A lock, and the wait for one, end with the session in which they were requested, even if the client is long-lived.
+ *
  * <p>This lock interoperates with Curator and kazoo locks on the same path. {@code docs/develop/recipes.md} lists the
  * compatible lock types. Each contender has three znodes, such as {@code write-<id>-lock-<n>},
  * {@code write-<id>-__lock__<n+1>} and {@code write-<id>-__WRIT__<n+2>}. All three count toward znode quotas and appear
@@ -87,7 +89,7 @@ public final class Lock implements AutoCloseable {
     /** Like {@link #exclusive(Client, String, Duration)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Optional<Lock> exclusive(Client client, String path, Duration patience, @Nullable List<Acl> acl)
             throws InterruptedException {
-        return acquire(client, path, Mode.EXCLUSIVE, patience, acl);
+        return acquire(client.session(), path, Mode.EXCLUSIVE, patience, acl);
     }
 
     /** Waits until the lock has no exclusive holder. */
@@ -108,7 +110,7 @@ public final class Lock implements AutoCloseable {
     /** Like {@link #shared(Client, String, Duration)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Optional<Lock> shared(Client client, String path, Duration patience, @Nullable List<Acl> acl)
             throws InterruptedException {
-        return acquire(client, path, Mode.SHARED, patience, acl);
+        return acquire(client.session(), path, Mode.SHARED, patience, acl);
     }
 
     private static Optional<Lock> acquire(

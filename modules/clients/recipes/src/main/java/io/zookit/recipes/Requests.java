@@ -3,7 +3,6 @@ package io.zookit.recipes;
 import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
-import io.zookit.client.WatchType;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
@@ -61,15 +60,9 @@ final class Requests {
         }
     }
 
-    /**
-     * Fails before ZooKeeper 3.9. In 3.6 to 3.8, any other watch of the session on the same path would silently replace a
-     * recursive one. Those versions reject the watch type in {@code checkWatches}.
-     */
-    static CompletableFuture<String> checkRecursiveWatches(Client client, String path) {
-        return client.checkWatches(path, WatchType.PERSISTENT_RECURSIVE)
-                .exceptionallyCompose(failure -> Backoff.hasCode(failure, ErrorCode.NO_WATCHER)
-                        ? CompletableFuture.completedFuture(path)
-                        : CompletableFuture.failedFuture(failure));
+    /** Returns whether a request has failed because its session has expired, and the client continues with a new one. */
+    static boolean isSessionReplaced(Client client, ClientException failure) {
+        return failure.code() == ErrorCode.SESSION_EXPIRED && Backoff.isTransient(client, failure);
     }
 
     /** Sets the ACL of all znodes that the call creates; null derives each from its parent. */
@@ -142,14 +135,16 @@ final class Requests {
         return Client.await(response);
     }
 
-    /** Sends an idempotent request and retries it after connection losses. */
+    /** Sends an idempotent request and retries it after connection losses, and in the next session of a long-lived client. */
     <T> T retry(Supplier<CompletableFuture<T>> request) {
         RetryLimit limit = retryLimit();
         while (true) {
             try {
                 return await(request.get());
             } catch (ClientException failure) {
-                limit.check(failure);
+                if (!isSessionReplaced(client, failure)) {
+                    limit.check(failure);
+                }
             }
         }
     }

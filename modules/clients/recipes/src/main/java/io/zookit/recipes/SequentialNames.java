@@ -18,9 +18,18 @@ final class SequentialNames {
 
     /** Returns the sequence number at the end of a name or path, or -1 if it has none. */
     static long number(String name) {
-        int start = name.length() - DIGITS;
-        boolean numbered = start >= 0 && name.chars().skip(start).allMatch(digit -> digit >= '0' && digit <= '9');
-        return numbered ? Long.parseLong(name.substring(start)) : -1;
+        if (name.length() < DIGITS) {
+            return -1;
+        }
+        long number = 0;
+        for (int i = name.length() - DIGITS; i < name.length(); i++) {
+            int digit = name.charAt(i) - '0';
+            if (digit < 0 || digit > 9) {
+                return -1;
+            }
+            number = 10 * number + digit;
+        }
+        return number;
     }
 
     /** Returns whether the parent's counter had run out when the znode was created, so that its number does not reflect the order of creation. */
@@ -32,7 +41,7 @@ final class SequentialNames {
     static List<String> sorted(Children children) {
         return children.names().stream()
                 .filter(name -> number(name) >= 0)
-                .sorted(Comparator.comparing(name -> name.substring(name.length() - DIGITS)))
+                .sorted(Comparator.comparingLong(SequentialNames::number))
                 .toList();
     }
 }

@@ -4,13 +4,14 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.SessionState;
 import io.zookit.client.WatchEvent;
+import io.zookit.model.ErrorCode;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a value, and reads it again after each change, until the subscription is closed or the session ends. The
+ * Reads a value, and reads it again after each change, until the subscription is closed or the client ends. The
  * last change is never missed; intermediate values may be skipped.
  *
  * <p>Only one read is in flight at a time, so a later read cannot overtake one that needs several requests. Reads run on
@@ -33,6 +34,11 @@ final class Subscription<T> implements AutoCloseable {
         default boolean reconnected() {
             return false;
         }
+
+        /** Returns whether the listener needs no call for a value that was read again. */
+        default boolean isRepeated(T previous, T next) {
+            return false;
+        }
     }
 
     private final Client client;
@@ -51,7 +57,7 @@ final class Subscription<T> implements AutoCloseable {
     private final RetryLimit firstReadLimit = new RetryLimit(() -> false);
     private final Backoff backoff;
     private boolean reading;
-    /** Whether a change was reported during the current read, so that another read must follow. */
+    /** Whether a change was reported that no read has started to cover, or the last read has failed. */
     private boolean stale;
 
     private Subscription(
@@ -104,16 +110,24 @@ final class Subscription<T> implements AutoCloseable {
         }
     }
 
-    /** Detects the end of the session by sending a read, which then fails. No watch fires when a session ends. */
+    /** Also detects the end of the client by sending a read, which then fails. No watch fires when a client ends. */
     private void sessionChanged(SessionState state) {
-        if (state.isFinal() || (state != SessionState.CONNECTING && reader.reconnected())) {
+        boolean isConnected = !state.isFinal() && state != SessionState.CONNECTING;
+        if (client.state().isFinal() || (isConnected && (reader.reconnected() || stale))) {
+            read();
+        }
+    }
+
+    private void readIfStale() {
+        if (stale) {
             read();
         }
     }
 
     private void read() {
         stale = true;
-        if (stopped || reading) {
+        // Only the first read waits for a connection, because its caller needs a timeout.
+        if (stopped || reading || (firstValue.isDone() && client.state() == SessionState.CONNECTING)) {
             return;
         }
         reading = true;
@@ -134,21 +148,22 @@ final class Subscription<T> implements AutoCloseable {
             readFailed(failure);
         } else {
             backoff.reset();
+            T previous = newest;
             newest = value;
-            if (!firstValue.complete(value)) {
+            if (!firstValue.complete(value) && !reader.isRepeated(Objects.requireNonNull(previous), value)) {
                 listeners.next(value);
             }
-            if (stale) {
-                read();
-            }
+            readIfStale();
         }
     }
 
     private void readFailed(Throwable failure) {
         ClientException cause = Backoff.cause(failure);
         // The first read has a retry limit, because start() waits for it. Later reads retry every transient failure.
-        if (firstValue.isDone() ? Backoff.isTransient(failure) : cause != null && firstReadLimit.allows(cause)) {
-            backoff.retry(failure, this::read);
+        boolean isLimited = !firstValue.isDone() && !Backoff.hasCode(failure, ErrorCode.SESSION_EXPIRED);
+        if (isLimited ? cause != null && firstReadLimit.allows(cause) : Backoff.isTransient(client, failure)) {
+            stale = true;
+            backoff.retry(failure, this::readIfStale);
             return;
         }
         // A failure of the first read goes to the caller of start(), and a later one to the listener.

@@ -29,7 +29,7 @@ final class WaitQueueEntry implements AutoCloseable {
         this.token = token;
     }
 
-    /** Appends an entry through a {@link Client#direct} view. The other parameters are those of {@link Requests#createOnce}. */
+    /** Appends an entry through a {@link Client#direct} view of one {@link Client#session}. The other parameters are those of {@link Requests#createOnce}. */
     static WaitQueueEntry append(
             Client client,
             Requests requests,
@@ -51,6 +51,15 @@ final class WaitQueueEntry implements AutoCloseable {
             Cleanup.delete(client, paths);
             throw failure;
         }
+    }
+
+    Client session() {
+        return client;
+    }
+
+    /** Returns the path of the entry's first znode. */
+    String path() {
+        return paths.get(0);
     }
 
     /** Returns the zxid that created this entry. Unlike the sequence number, it keeps increasing when the parent is recreated. */
@@ -101,9 +110,16 @@ final class WaitQueueEntry implements AutoCloseable {
 
     private Optional<String> predecessor(Predicate<String> conflicts, Requests requests) {
         long own = SequentialNames.number(paths.get(0));
-        return SequentialNames.sorted(requests.retry(() -> client.children(parent, null))).stream()
-                .filter(name -> SequentialNames.number(name) < own && conflicts.test(name))
-                .reduce((earlier, later) -> later);
+        String predecessor = null;
+        long highest = -1;
+        for (String name : requests.retry(() -> client.children(parent, null)).names()) {
+            long number = SequentialNames.number(name);
+            if (number > highest && number < own && conflicts.test(name)) {
+                predecessor = name;
+                highest = number;
+            }
+        }
+        return Optional.ofNullable(predecessor);
     }
 
     /** Removes the entry in the background. */

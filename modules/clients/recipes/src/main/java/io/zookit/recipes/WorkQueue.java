@@ -75,15 +75,16 @@ public final class WorkQueue {
         // After a lost response, the marker shows whether the item was stored. The item's znode cannot show that,
         // because a consumer may already have completed and deleted it.
         String marker = ZnodePath.child(path, "put-" + client.environment().randomUuid());
+        Client session = client.session();
         boolean markerMayExist = true;
         try {
-            store(marker, data);
+            store(session, marker, data);
         } catch (ClientException failure) {
             markerMayExist = failure.mayHaveHappened();
             throw failure;
         } finally {
             if (markerMayExist) {
-                Cleanup.delete(client, List.of(marker));
+                Cleanup.delete(session, List.of(marker));
             }
         }
     }
@@ -95,13 +96,13 @@ public final class WorkQueue {
                 new Change.Create(ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, childAcl, 0));
     }
 
-    private void store(String marker, byte @Nullable [] data) {
-        Requests requests = Requests.of(client).withAcl(acl);
+    private void store(Client session, String marker, byte @Nullable [] data) {
+        Requests requests = Requests.of(session).withAcl(acl);
         List<Change> creates = createOperations(marker, data, requests);
         WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {
-                requests.await(client.multi(creates));
+                requests.await(session.multi(creates));
                 return;
             } catch (ClientException failure) {
                 if (isAt(failure, ErrorCode.NODE_EXISTS, marker)) {
@@ -131,10 +132,11 @@ public final class WorkQueue {
      *     no older item was claimed
      */
     public Optional<Item> take(Duration patience) throws InterruptedException {
-        Requests requests = Requests.waiting(client, patience).withAcl(acl);
-        try (ChangeSignal signal = new ChangeSignal(client, requests.deadline());
-                QueueWatch watch = new QueueWatch(client, path, signal)) {
-            return new Take(signal, watch, requests).run();
+        Client session = client.session();
+        Requests requests = Requests.waiting(session, patience).withAcl(acl);
+        try (ChangeSignal signal = new ChangeSignal(session, requests.deadline());
+                QueueWatch watch = new QueueWatch(session, path, signal)) {
+            return new Take(session, signal, watch, requests).run();
         } catch (ClientException failure) {
             Requests.throwIfInterrupt(failure);
             throw failure;
@@ -145,6 +147,7 @@ public final class WorkQueue {
 
     /** One call of {@link #take}: decides how long to wait between the attempts. */
     private final class Take {
+        private final Client session;
         private final ChangeSignal signal;
         private final Requests requests;
         private final ItemSearch search;
@@ -155,11 +158,12 @@ public final class WorkQueue {
         /** Whether the last attempt was for an item that the recursive watch has reported. */
         private boolean wasWoken;
 
-        Take(ChangeSignal signal, QueueWatch watch, Requests requests) {
+        Take(Client session, ChangeSignal signal, QueueWatch watch, Requests requests) {
+            this.session = session;
             this.watch = watch;
             this.signal = signal;
             this.requests = requests;
-            this.search = new ItemSearch(client, path, listing, signal, requests);
+            this.search = new ItemSearch(session, path, listing, signal, requests);
         }
 
         Optional<Item> run() throws InterruptedException {
@@ -234,7 +238,7 @@ public final class WorkQueue {
         /** Watches the claims of other consumers. Returns false if one has already ended. */
         private boolean watchClaims() {
             return search.claimedItems().stream().map(Claim::pathOf).allMatch(claim -> requests.ifExists(
-                            () -> client.get(claim, signal.watcher(claim)))
+                            () -> session.get(claim, signal.watcher(claim)))
                     .isPresent());
         }
 

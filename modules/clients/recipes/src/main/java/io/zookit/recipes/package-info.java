@@ -1,5 +1,6 @@
 /**
  * Coordination recipes. Locks, leadership and memberships belong to the client's session and are released when it ends.
+ * With a long-lived client, elections, memberships, subscriptions and caches continue in the next session.
  * All recipes continue after a connection loss, and a blocking call fails after five attempts at the same request.
  * Recipes do not wait for the client's callback thread, so callbacks may block and may call them.
  *

@@ -3,6 +3,7 @@ package io.zookit.recipes;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import java.io.DataInputStream;
@@ -20,9 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy for one client that drops or delays one response, or replaces it with an error. */
+/** A proxy for one client that drops or delays one response, or replaces it with an error. It can also be cut or frozen. */
 final class FaultyLink implements AutoCloseable {
     private enum Fault {
         LOSES,
@@ -46,6 +48,7 @@ final class FaultyLink implements AutoCloseable {
 
     // All guarded by this.
     private boolean passes = true;
+    private boolean frozen;
     private @Nullable OpCode operation;
     private Fault fault = Fault.LOSES;
     /** The xid of the affected request, or 0. */
@@ -59,11 +62,15 @@ final class FaultyLink implements AutoCloseable {
 
     /** @param oldServer whether the connect response and the events look like those of ZooKeeper before 3.9 */
     FaultyLink(int target, boolean oldServer) throws IOException {
+        this(target, oldServer, Client::connect);
+    }
+
+    FaultyLink(int target, boolean oldServer, Function<ClientOptions, Client> connect) throws IOException {
         this.oldServer = oldServer;
         this.target = target;
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         run(this::acceptAll);
-        this.client = Client.connect(
+        this.client = connect.apply(
                 ClientOptions.of("127.0.0.1:" + listener.getLocalPort()).withStateListener(states::add));
     }
 
@@ -126,6 +133,38 @@ final class FaultyLink implements AutoCloseable {
         SessionState state = states.take();
         while (state != SessionState.CONNECTING) {
             state = states.take();
+        }
+    }
+
+    /** Closes the connection, refuses new ones, and waits until the client has noticed. */
+    void cut() throws IOException {
+        client.blocking().sync("/");
+        synchronized (this) {
+            passes = false;
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+        LocalServer.await("the disconnect", () -> client.state() == SessionState.CONNECTING);
+    }
+
+    synchronized boolean isCut() {
+        return !passes;
+    }
+
+    /** Keeps and accepts connections, but passes nothing until {@link #thaw}. */
+    synchronized void freeze() {
+        frozen = true;
+    }
+
+    synchronized void thaw() {
+        frozen = false;
+        notifyAll();
+    }
+
+    private synchronized void awaitThaw() throws InterruptedException {
+        while (frozen) {
+            wait();
         }
     }
 
@@ -195,10 +234,12 @@ final class FaultyLink implements AutoCloseable {
             if (oldServer) {
                 ByteBuffer.wrap(first).putInt(0);
             }
+            awaitThaw();
             send(first, to);
             while (true) {
                 byte[] frame = in.readNBytes(in.readInt());
                 bytes.addAndGet(Integer.BYTES + frame.length);
+                awaitThaw();
                 way.take(frame, from, to);
             }
         } catch (IOException gone) {
@@ -264,6 +305,7 @@ final class FaultyLink implements AutoCloseable {
     @Override
     public void close() throws IOException {
         release();
+        thaw();
         synchronized (this) {
             passes = true;
         }

@@ -10,6 +10,10 @@ import io.zookit.simulator.world.RandomStream;
 import io.zookit.simulator.world.SimulatedConnection;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated process with the production {@link Client}, one session and one application thread. The client's I/O and
+ * A simulated process with the production {@link Client}, one application thread and those that the recipes start. The client's I/O and
  * callbacks are steps of the simulation. The process can be paused as a whole, and either direction of its connection
  * can be stalled.
  */
@@ -39,26 +43,36 @@ final class ClientProcess implements ClientEnvironment {
     private final SteppedClient session;
     private final Client client;
     private final SimulatedThread thread;
+    /** The running threads, each with the number of its current wait, so that the timeout of an earlier one is ignored. */
+    private final Map<SimulatedThread, Long> threads = new LinkedHashMap<>();
+
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
     private @Nullable Socket socket;
     private boolean dead;
     private long pausedUntilMicros;
     private long nextTickMillis = Long.MAX_VALUE;
-    /** Identifies the current wait of the application thread, so that the timeout of an earlier one is ignored. */
-    private long waitNumber;
-
+    private long waits;
     private int oversizedRequests;
 
-    ClientProcess(World world, RandomStream random, int machine, int timeoutMillis, SimulatedThread.Body application) {
+    ClientProcess(
+            World world,
+            RandomStream random,
+            int machine,
+            int timeoutMillis,
+            boolean isLongLived,
+            SimulatedThread.Body application) {
         this.world = world;
         this.random = random;
         this.machine = machine;
         this.timeoutMillis = timeoutMillis;
         session = new SteppedClient(
-                ClientOptions.of("any").withSessionTimeout(Duration.ofMillis(timeoutMillis)), warning -> {});
+                ClientOptions.of("any").withSessionTimeout(Duration.ofMillis(timeoutMillis)),
+                isLongLived,
+                warning -> {});
         client = session.asClient(this, this::submit);
         thread = new SimulatedThread("recipe client on machine " + machine, application);
+        threads.put(thread, 0L);
     }
 
     void start() {
@@ -73,7 +87,7 @@ final class ClientProcess implements ClientEnvironment {
             socket.connection.close(true);
             socket = null;
         }
-        thread.kill();
+        List.copyOf(threads.keySet()).forEach(SimulatedThread::kill);
     }
 
     Client client() {
@@ -95,6 +109,27 @@ final class ClientProcess implements ClientEnvironment {
 
     boolean isApplicationThread() {
         return thread.isCurrent();
+    }
+
+    /** Returns whether the threads have been able to run for the given time. */
+    boolean hasRunFor(long micros) {
+        return !dead && nowMicros() >= pausedUntilMicros + micros;
+    }
+
+    private Optional<SimulatedThread> currentThread() {
+        return threads.keySet().stream().filter(SimulatedThread::isCurrent).findAny();
+    }
+
+    /** Simulated threads ignore interrupts. */
+    @Override
+    public Runnable startThread(String name, Runnable task) {
+        if (!dead) {
+            SimulatedThread started = new SimulatedThread(name + " on machine " + machine, task::run);
+            threads.keySet().removeIf(SimulatedThread::isFinished);
+            threads.put(started, 0L);
+            post(random.between(0, SWITCH_MICROS_MAX), started::resume);
+        }
+        return () -> {};
     }
 
     /** Stops all threads, as a garbage collection does. Responses wait in the socket. */
@@ -143,21 +178,20 @@ final class ClientProcess implements ClientEnvironment {
     @Override
     public boolean await(CompletableFuture<?> future, long timeoutNanos) {
         if (!future.isDone()) {
-            if (!thread.isCurrent()) {
-                throw new IllegalStateException("A callback must not block.");
-            }
-            long number = ++waitNumber;
+            SimulatedThread waiting =
+                    currentThread().orElseThrow(() -> new IllegalStateException("A callback must not block."));
+            long number = ++waits;
+            threads.put(waiting, number);
             Runnable wake = () -> {
-                if (waitNumber == number) {
-                    waitNumber++;
-                    thread.resume();
+                if (threads.replace(waiting, number, 0L)) {
+                    waiting.resume();
                 }
             };
             var unused = future.whenComplete((value, failure) -> post(random.between(0, SWITCH_MICROS_MAX), wake));
             if (timeoutNanos < TIMEOUT_NANOS_MAX) {
                 post(TimeUnit.NANOSECONDS.toMicros(timeoutNanos) + 1, wake);
             }
-            thread.suspend();
+            waiting.suspend();
         }
         return future.isDone();
     }
@@ -169,7 +203,7 @@ final class ClientProcess implements ClientEnvironment {
         }
         tasks.add(task);
         post(0, () -> tasks.remove().run());
-        if (thread.isCurrent() && random.percent(PREEMPTION_PERCENT)) {
+        if (currentThread().isPresent() && random.percent(PREEMPTION_PERCENT)) {
             sleep(random.between(0, PREEMPTION_MICROS_MAX));
         }
     }

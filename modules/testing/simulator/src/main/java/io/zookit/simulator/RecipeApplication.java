@@ -106,7 +106,7 @@ final class RecipeApplication {
         this.checker = all.checker();
         this.random = random;
         this.name = name;
-        process = new ClientProcess(world, random, machine, timeoutMillis, this::run);
+        process = new ClientProcess(world, random, machine, timeoutMillis, false, this::run);
         client = process.client();
         queue = new WorkQueue(client, QUEUE);
     }
@@ -175,11 +175,18 @@ final class RecipeApplication {
             return true;
         } catch (ClientException failure) {
             trace("recipe fails", failure.code().code());
-            return switch (failure.code()) {
-                case CONNECTION_LOSS, SESSION_EXPIRED, SESSION_MOVED, THROTTLED_OP, REQUEST_TIMEOUT -> false;
-                default -> throw failure;
-            };
+            if (!isCausedByFault(failure)) {
+                throw failure;
+            }
+            return false;
         }
+    }
+
+    static boolean isCausedByFault(ClientException failure) {
+        return switch (failure.code()) {
+            case CONNECTION_LOSS, SESSION_EXPIRED, SESSION_MOVED, THROTTLED_OP, REQUEST_TIMEOUT -> true;
+            default -> false;
+        };
     }
 
     /**

@@ -16,8 +16,8 @@ final class RecipeClients {
     static final int TRACE_ID = 106;
 
     private static final int APPLICATIONS = 3;
-    private static final int TIMEOUT_MILLIS_MIN = 4 * Ensemble.TICK_MILLIS;
-    private static final int TIMEOUT_MILLIS_MAX = 16 * Ensemble.TICK_MILLIS;
+    static final int TIMEOUT_MILLIS_MIN = 4 * Ensemble.TICK_MILLIS;
+    static final int TIMEOUT_MILLIS_MAX = 16 * Ensemble.TICK_MILLIS;
     private static final long FAULT_INTERVAL_MICROS_MAX = 1_000_000;
 
     /** A run is short, so each one concentrates on one recipe to create contention. */
@@ -41,6 +41,7 @@ final class RecipeClients {
     private final RandomStream random;
     private final RecipeChecker checker;
     private final ForeignLock foreignLock;
+    private final Services services;
     private final List<RecipeApplication> applications = new ArrayList<>();
     private final List<Activity> activities = new ArrayList<>();
     private int started;
@@ -51,6 +52,7 @@ final class RecipeClients {
         random = world.random.named("recipe clients");
         foreignLock = random.of(List.of(ForeignLock.values()));
         checker = new RecipeChecker(world.checkers.history(), RecipeApplication.QUEUE);
+        services = new Services(world, this);
     }
 
     static Focus focusOf(SimulationOptions options) {
@@ -61,6 +63,7 @@ final class RecipeClients {
         if (!world.options.has(Feature.RECIPES)) {
             return;
         }
+        services.start();
         List<Activity> focus = focusOf(world.options).activities();
         activities.addAll(List.of(Activity.values()));
         for (int i = 0; i < Activity.values().length; i++) {
@@ -133,6 +136,7 @@ final class RecipeClients {
 
     /** Checks the invariants and advances the applications' life cycle. Call this after every step. */
     void afterStep() {
+        services.afterStep();
         if (applications.isEmpty()) {
             return;
         }
@@ -145,7 +149,7 @@ final class RecipeClients {
             }
         }
         if (finished && applications.stream().allMatch(each -> each.process().hasExited())) {
-            close();
+            closeApplications();
         }
     }
 
@@ -157,17 +161,22 @@ final class RecipeClients {
 
     /** Returns whether no application is running. */
     boolean isDone() {
-        return applications.isEmpty();
+        return applications.isEmpty() && services.isDone();
     }
 
     /** Ends all threads. */
     void close() {
+        services.close();
+        closeApplications();
+    }
+
+    private void closeApplications() {
         applications.forEach(RecipeApplication::kill);
         applications.clear();
     }
 
     @Override
     public String toString() {
-        return "recipe clients " + applications;
+        return "recipe clients " + applications + " " + services;
     }
 }

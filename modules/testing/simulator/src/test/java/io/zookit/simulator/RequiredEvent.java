@@ -166,5 +166,8 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
                 "process killed")) {
             add(events, with(Feature.RECIPES), "recipe " + event);
         }
+        for (String event : List.of("leads", "leads again", "leads in a new session", "loses the lead", "settles")) {
+            add(events, with(Feature.RECIPES), "service " + event);
+        }
     }
 }
