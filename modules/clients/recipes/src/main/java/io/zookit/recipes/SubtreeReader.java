@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps {@link CachedZnodes} equal to a subtree. Each connection starts with a <em>scan</em>, which reads the whole subtree, because a recursive
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
  * <p>Runs on the I/O thread, except for {@link #start}, {@link #isLive} and {@link #close}.
  */
 final class SubtreeReader {
+    private static final Logger LOG = LoggerFactory.getLogger(SubtreeReader.class);
     private static final int IN_FLIGHT_MAX = 256;
 
     private enum Step {
@@ -44,7 +47,7 @@ final class SubtreeReader {
     private final Consumer<ClientException> failed;
     private final Backoff backoff;
     private final Consumer<WatchEvent> watcher = this::changed;
-    private final Consumer<SessionState> sessionListener = state -> scan();
+    private final Consumer<SessionState> sessionListener;
     private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
     /** The unsent requests of the scan, which descends into cached znodes too. */
     private final Set<Request> scanQueue = new LinkedHashSet<>();
@@ -65,6 +68,7 @@ final class SubtreeReader {
         this.znodes = znodes;
         this.failed = failed;
         this.backoff = new Backoff(client);
+        this.sessionListener = state -> scan();
     }
 
     /** Returns the future of the first complete scan. Its failure is not passed to the listener. */
@@ -81,9 +85,13 @@ final class SubtreeReader {
     private void scan() {
         isLive = false;
         isPaused = false;
-        scanQueue.clear();
-        changeQueue.clear();
-        scanQueue.add(new Request(isRecursive ? Step.WATCH : Step.READ, root));
+        Request first = new Request(isRecursive ? Step.WATCH : Step.READ, root);
+        // An expiry reports each one-time watch, and clearing a set takes time in proportion to its largest size.
+        if (!scanQueue.contains(first)) {
+            scanQueue.clear();
+            changeQueue.clear();
+            scanQueue.add(first);
+        }
         sendQueued();
     }
 
@@ -216,6 +224,8 @@ final class SubtreeReader {
             ClientException cause = Backoff.cause(failure);
             if (!loaded.completeExceptionally(cause == null ? failure : cause) && cause != null) {
                 failed.accept(cause);
+            } else if (cause == null) {
+                LOG.error("The cache of {} has stopped", root, failure);
             }
         }
     }
