@@ -27,7 +27,6 @@ public final class Candidacy implements AutoCloseable {
         void lead(long token) throws Exception;
     }
 
-    private final Client client;
     private final String path;
     private final Supplier<Election> join;
     private final Elected elected;
@@ -40,7 +39,6 @@ public final class Candidacy implements AutoCloseable {
     private @Nullable Term term;
 
     private Candidacy(Client client, String path, Supplier<Election> join, Elected elected, Runnable lost) {
-        this.client = client;
         this.path = path;
         this.join = join;
         this.elected = elected;
