@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.apacheserver.ApacheProcess;
-import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Member;
@@ -126,14 +126,13 @@ class LongLivedClientIT {
                 clientKeys,
                 "zookeeper.ssl.trustStore.location",
                 clientKeys);
-        try (Ensemble ensemble = Ensemble.ofOurs(directory, 1)
-                        .with(lines.toArray(String[]::new))
-                        .started("-Djava.security.auth.login.config=" + jaas)
-                        .startAll();
+        Map<String, String> environment =
+                Map.of("SERVER_JVMFLAGS", "-Xmx256m -Djava.security.auth.login.config=" + jaas);
+        try (Member server =
+                        Member.standalone(Distribution.built(), directory, environment, lines.toArray(String[]::new));
                 Client client = Client.connectLongLived(ClientOptions.of("127.0.0.1:" + port)
                         .withSessionTimeout(Duration.ofSeconds(2))
                         .withProperties(properties))) {
-            Member server = ensemble.member(1);
             Waiting.until(client::isSessionCertain, () -> "the first session");
             server.kill();
             Waiting.until(() -> client.sessionId() == 0, () -> "the expiry");

@@ -8,6 +8,7 @@ import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -116,7 +117,7 @@ public final class Election implements AutoCloseable {
     public boolean awaitLead(Duration patience) throws InterruptedException {
         Deadline deadline = new Deadline(client.environment(), patience);
         while (true) {
-            WaitQueueEntry waiting = latest.get();
+            WaitQueueEntry waiting = Objects.requireNonNull(latest.get());
             try {
                 boolean leads = waiting.await(name -> true, Requests.waiting(waiting.session(), deadline.remaining()));
                 if (leads) {
@@ -192,6 +193,6 @@ public final class Election implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        latest.get().close();
+        Objects.requireNonNull(latest.get()).close();
     }
 }
