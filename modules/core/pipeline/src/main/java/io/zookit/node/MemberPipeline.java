@@ -246,6 +246,7 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
 
     // ---- LOG and COMMIT, on the thread of the consensus
 
+    /** Publishes a transaction to the log ring, whose handler is {@link io.zookit.pipeline.stage.log.LogStage#onEvent}. */
     @Override
     public void log(long zxid, byte[] record) {
         if (deferred > 0) {
@@ -274,6 +275,7 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
         }
     }
 
+    /** Raises the committed zxid, and requests a cycle, which continues in {@link RequestPipeline#applyCommitted}. */
     @Override
     public void committed(long zxid) {
         long transactions = zxid - commit.committedZxid();

@@ -419,6 +419,7 @@ public final class EnsembleMember implements EnsembleConsensus {
             links.connectObserverMaster(link, serverId);
         }
 
+        /** Sends a packet, which arrives at the other member in {@link EnsembleMember#received}. */
         @Override
         public void send(long link, QuorumMessage message) {
             if (message instanceof QuorumMessage.Diff) {
