@@ -38,6 +38,8 @@ final class DeletionPreview implements Traversal {
     private final PendingNames postponed;
 
     private long checked;
+
+    /** Set if the subtree cannot be listed completely, but an {@link AtomicDeletion} removes all or nothing. The preview then ends. */
     private boolean isAtomic;
 
     private volatile long heldBytes;

@@ -105,11 +105,13 @@ final class PlanBuilder {
      */
     PlanBuilder startInOrder(List<Long> withData, List<Long> needed, List<Long> empty) {
         List<Long> later = RunningMembers.without(empty, needed);
-        return on(needed, RemedyAction.CREATE_INITIALIZE)
+        on(needed, RemedyAction.CREATE_INITIALIZE)
                 .on(withData, RemedyAction.START)
-                .on(needed, RemedyAction.START)
-                .on(later.isEmpty() ? List.of() : needed, RemedyAction.WAIT)
-                .on(later, RemedyAction.START);
+                .on(needed, RemedyAction.START);
+        if (!later.isEmpty()) {
+            on(needed, RemedyAction.WAIT).on(later, RemedyAction.START);
+        }
+        return this;
     }
 
     Plan build() {
@@ -128,10 +130,11 @@ final class PlanBuilder {
 
     /** Leaves an address to the operator if the members withhold it, or report only the wildcard address. */
     private static String text(ServerLine line) {
-        return line.quorumAddress().isWildcard()
-                ? "server." + line.id() + "=" + UNKNOWN_ADDRESS + ":"
-                        + (line.voter() ? "participant" : "observer")
-                        + line.toString().replaceFirst("^[^;]*", "")
-                : line.toString();
+        if (!line.quorumAddress().isWildcard()) {
+            return line.toString();
+        }
+        String role = line.voter() ? "participant" : "observer";
+        String clientPart = line.toString().replaceFirst("^[^;]*", "");
+        return "server." + line.id() + "=" + UNKNOWN_ADDRESS + ":" + role + clientPart;
     }
 }

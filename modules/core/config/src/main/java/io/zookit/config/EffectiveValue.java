@@ -78,6 +78,8 @@ record EffectiveValue(String text, Optional<Problem> problem) {
     private static EffectiveValue ofNumber(Key key, ConfigEntry entry) {
         ValueForm form = key.form();
         String expected = ValueText.expectedNumber(form.min(), form.max(), form.unit());
+        // ZooKeeper reads such a key as a system property: a leading 0 means octal, and an invalid value means the
+        // default.
         boolean isProperty = key.spelling() != Spelling.FILE && !key.isOurs();
         OptionalLong parsed = isProperty ? ValueText.propertyNumber(entry.value()) : ValueText.number(entry.value());
         if (parsed.isEmpty() && form == Forms.HOURS) {
@@ -97,10 +99,7 @@ record EffectiveValue(String text, Optional<Problem> problem) {
                 case DEFAULT -> ofDefault(key, entry, expected);
             };
         }
-        boolean octal = isProperty
-                && !Long.toString(number).equals(entry.value())
-                && entry.value().matches("-?0[0-7]+");
-        return octal
+        return isProperty && entry.value().matches("-?0[0-7]+")
                 ? warning(
                         number, entry, "is treated as " + number + ", because a number with a leading 0 is octal here.")
                 : plain(number);
@@ -111,10 +110,14 @@ record EffectiveValue(String text, Optional<Problem> problem) {
      * interval shorter than an hour does not become 0.
      */
     private static OptionalLong hoursRoundedUp(String text) {
-        long sign = text.startsWith("-") ? -1 : 1;
-        return DurationText.millis(sign < 0 ? text.substring(1) : text).stream()
-                .mapToLong(millis -> -Math.floorDiv(-sign * millis, TimeUnit.HOURS.toMillis(1)))
+        boolean negative = text.startsWith("-");
+        return DurationText.millis(negative ? text.substring(1) : text).stream()
+                .mapToLong(millis -> ceilDiv(negative ? -millis : millis, TimeUnit.HOURS.toMillis(1)))
                 .findFirst();
+    }
+
+    private static long ceilDiv(long dividend, long divisor) {
+        return -Math.floorDiv(-dividend, divisor);
     }
 
     private static EffectiveValue ofDefault(Key key, ConfigEntry entry, String expected) {

@@ -17,12 +17,17 @@ public record StorageFacts(long loggedZxid, @Nullable Fork fork, boolean isSaveF
     public static StorageFacts of(DataRepair repair, long appliedZxid) {
         ActiveData data = ((ReplaceableStorage) repair.storage()).data();
         long loggedZxid = Math.max(appliedZxid, data.storage().log().lastZxid());
-        Set<String> cached = data.values().cachedNames();
-        MemberRecordStore values = new MemberRecordStore(
-                name -> cached.contains(name) ? data.values().get(name) : null, data.values()::put, malformed -> {});
+        MemberRecordStore values = withoutDiskReads(data.values());
         return new StorageFacts(
                 loggedZxid,
                 values.wasMember() ? Fork.parse(values.forkMarker(), loggedZxid) : null,
                 data.position().isFailing());
+    }
+
+    /** Returns a view in which a value that is not in memory is absent. */
+    private static MemberRecordStore withoutDiskReads(CachedValues values) {
+        Set<String> cached = values.cachedNames();
+        return new MemberRecordStore(
+                name -> cached.contains(name) ? values.get(name) : null, values::put, malformed -> {});
     }
 }

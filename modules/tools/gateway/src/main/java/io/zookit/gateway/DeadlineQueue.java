@@ -8,10 +8,15 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Orders objects by their deadlines. A deadline can only move forward in the queue, so postponing one, as each response does, costs nothing. Its owner
- * is then returned too early, and schedules itself again. Not thread-safe.
+ * Orders objects by their deadlines. The queue only accepts an earlier deadline, so postponing one, as each response does, costs nothing. The object
+ * is then returned at its old deadline, and schedules itself again. Not thread-safe.
  */
 final class DeadlineQueue<T> {
+    private static final long UNSET = Long.MAX_VALUE;
+
+    /** No deadline is earlier, so a closed entry never returns to the queue. */
+    private static final long CLOSED = Long.MIN_VALUE;
+
     private final NavigableSet<Entry> entries = new TreeSet<>(
             Comparator.<Entry>comparingLong(entry -> entry.millis).thenComparingLong(entry -> entry.number));
     private long nextNumber;
@@ -20,7 +25,7 @@ final class DeadlineQueue<T> {
     final class Entry {
         private final long number = nextNumber++;
         private final T owner;
-        private long millis = Long.MAX_VALUE;
+        private long millis = UNSET;
 
         Entry(T owner) {
             this.owner = owner;
@@ -38,7 +43,7 @@ final class DeadlineQueue<T> {
         /** Removes the entry for good. */
         void close() {
             entries.remove(this);
-            millis = Long.MIN_VALUE;
+            millis = CLOSED;
         }
     }
 
@@ -47,7 +52,7 @@ final class DeadlineQueue<T> {
         List<T> due = new ArrayList<>();
         while (nextMillis() <= dueMillis) {
             Entry first = Objects.requireNonNull(entries.pollFirst());
-            first.millis = Long.MAX_VALUE;
+            first.millis = UNSET;
             due.add(first.owner);
         }
         return due;

@@ -20,6 +20,9 @@ import java.util.Arrays;
  * @param firstNonZeroOffset the offset of the first non-zero byte after the last valid entry, or -1 if there is none
  */
 record LogEnd(long firstNonZeroOffset) {
+    /** Only zeros, if anything, follow the last valid entry. */
+    static final LogEnd CLEAN = new LogEnd(-1);
+
     private static final int CHUNK_BYTES = 1 << 18;
     private static final byte[] ZEROS = new byte[CHUNK_BYTES];
 
@@ -42,7 +45,7 @@ record LogEnd(long firstNonZeroOffset) {
                 throw damaged(path, end, problem + ", but the file was created with an entry");
             }
             if (length <= end) {
-                return new LogEnd(-1);
+                return CLEAN;
             }
             Search search = new Search(file, end, length, cursor.zxid());
             long entry = search.run(synced == 0);

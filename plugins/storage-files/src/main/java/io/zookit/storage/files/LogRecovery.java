@@ -189,7 +189,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List
             } catch (CorruptStorageException corrupt) {
                 // A read-only view may stop at an entry that a running server is writing. That is a clean end.
                 if (disk instanceof ReadOnlyDisk && hasGrown(file, log, cursor)) {
-                    return new LogEnd(-1);
+                    return LogEnd.CLEAN;
                 }
                 if (!LogEnd.skipDamage(file, log.path(), cursor, length, SnapshotsOnDisk.newestZxid(snapshots))) {
                     throw corrupt;
