@@ -23,6 +23,11 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-client</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-tree</artifactId>
             <scope>test</scope>
         </dependency>

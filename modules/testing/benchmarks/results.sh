@@ -11,7 +11,7 @@ case "${1:-}" in
 esac
 cd "$(dirname "$0")"
 
-sections=(three-servers tls delays one-server migrated-members frozen-leader availability capacity footprint large-trees old-directories etcd gateway)
+sections=(three-servers java-clients tls delays one-server migrated-members frozen-leader availability capacity footprint large-trees old-directories etcd gateway)
 for name in "$@"; do
   if [[ " ${sections[*]} " != *" $name "* ]]; then
     echo "There is no section named $name. The sections are: ${sections[*]}" >&2
@@ -49,6 +49,7 @@ measure() {
       ./compare.sh --all --servers zookit,apache,apache-netty \
         --only get-100@3,set-100@3,set-100-1x1@3,sessions@3,curator-lock@3,cold-set-100@3,failover@3,restart@3
       ;;
+    java-clients) ./compare.sh --all --servers zookit,apache --only curator-cache@3,shared-session@3,zookit-session@3 ;;
     tls) ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 ;;
     delays) ./compare.sh --delays ;;
     one-server) ./compare.sh --all --only get-100,set-100,watches,discovery ;;

@@ -80,7 +80,7 @@ record BenchmarkOptions(
               --only LIST          scenarios: get-100, digest-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
                                    (value bytes, then connections x requests in flight). --all, --delays, --load and the profiles also
                                    accept sessions, new-session, resumed-session, sync-get, watches, children-N, discovery,
-                                   paused-get, paused-set, curator-lock, curator-cache, shared-session, and
+                                   paused-get, paused-set, curator-lock, curator-cache, shared-session, zookit-session, and
                                    get-in-N, set-in-N, create-in-N, delete-in-N and list-in-N (directories of N children); the
                                    suffix @3 selects three servers, and the prefix tls- mutual TLS. --all also accepts the prefix
                                    cold- (after tls-), restart@3, failover@3, comeback@3, and the groups targets, basics, clients,

@@ -7,7 +7,7 @@ import java.util.Map;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Opens the workloads that use Apache ZooKeeper's Java client. Its jars cannot be on the module path, so the
+ * Opens the workloads that use a Java client. Apache ZooKeeper's jars cannot be on the module path, so the
  * implementation is in the test sources, and {@code compare.sh} puts it on the class path.
  */
 public interface ClientWorkloadProvider {
@@ -41,6 +41,9 @@ public interface ClientWorkloadProvider {
     /** Creates a tree. An operation loads it into a new {@code CuratorCache}. */
     ClientWorkload cache(String server, Map<String, String> properties, int znodes) throws Exception;
 
-    /** Opens one session for several threads. An operation is a synchronous get or, once in ten, a set. */
+    /** Opens one session of Apache's client for several threads. An operation is a synchronous get or, once in ten, a set. */
     ClientWorkload sharedSession(String server, Map<String, String> properties, int threads) throws Exception;
+
+    /** Like {@link #sharedSession}, but with Zookit's client. */
+    ClientWorkload zookitSession(String server, Map<String, String> properties, int threads) throws Exception;
 }

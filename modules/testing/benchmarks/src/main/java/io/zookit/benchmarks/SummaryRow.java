@@ -32,8 +32,8 @@ record SummaryRow(
     static final String BASICS =
             "get-100,set-100,set-1k,sequential-100,mixed-100,multi-100,set-100-1x1,get-100@3,failover@3";
 
-    /** The rows that use Apache's Java client. */
-    static final String CLIENTS = "curator-lock@3,curator-cache@3,shared-session@3";
+    /** The rows that use a Java client. */
+    static final String CLIENTS = "curator-lock@3,curator-cache@3,shared-session@3,zookit-session@3";
 
     /** The rows with the security of the production configuration. */
     static final String SECURE = "tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-curator-lock@3,"
@@ -55,7 +55,7 @@ record SummaryRow(
     private static final int DISCOVERY_CHILDREN = 5_000;
     private static final int LOCK_SESSIONS = 8;
     private static final int CACHED_ZNODES = 100_000;
-    private static final int SHARING_THREADS = 32;
+    private static final int SHARING_THREADS = 64;
     private static final int LARGE_DIRECTORY = 1_000;
     private static final Duration LEAD_IN = Duration.ofMillis(200);
     private static final Duration COLD_LEAD_IN = Duration.ofSeconds(1);
@@ -204,9 +204,17 @@ record SummaryRow(
                         List.of(Figure.MILLIS, Figure.CPU_MILLIS));
             case "shared-session" ->
                 warm(
-                        "32 threads share a session",
+                        "64 threads share Apache's client",
                         new ClientLoad(
                                 (provider, target, properties) -> provider.sharedSession(
+                                        ServerResources.text(follower(target)), properties, SHARING_THREADS),
+                                leadIn),
+                        List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU));
+            case "zookit-session" ->
+                warm(
+                        "64 threads share Zookit's client",
+                        new ClientLoad(
+                                (provider, target, properties) -> provider.zookitSession(
                                         ServerResources.text(follower(target)), properties, SHARING_THREADS),
                                 leadIn),
                         List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU));

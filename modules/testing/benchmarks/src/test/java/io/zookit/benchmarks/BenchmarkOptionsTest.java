@@ -55,12 +55,12 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void theNullServerSkipsOnlyTheRowsWithApachesClient() {
+    void theNullServerSkipsOnlyTheRowsWithAJavaClient() {
         List<String> skipped = parse("--all").rows().stream()
                 .filter(row -> !row.runsOn(ServerCommand.NULL))
                 .map(SummaryRow::name)
                 .toList();
-        assertEquals(List.of("curator-lock@3", "curator-cache@3", "shared-session@3"), skipped);
+        assertEquals(List.of("curator-lock@3", "curator-cache@3", "shared-session@3", "zookit-session@3"), skipped);
     }
 
     @Test

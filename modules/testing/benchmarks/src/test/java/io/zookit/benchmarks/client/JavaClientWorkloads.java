@@ -1,15 +1,18 @@
 package io.zookit.benchmarks.client;
 
 import io.zookit.benchmarks.ClientWorkloadProvider;
+import io.zookit.client.Client;
+import io.zookit.client.ClientOptions;
+import org.apache.curator.framework.CuratorFramework;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 /** Provides the workloads of this package to the driver. */
-public final class ApacheClientProvider implements ClientWorkloadProvider {
+public final class JavaClientWorkloads implements ClientWorkloadProvider {
     /** Called by {@link java.util.ServiceLoader}. */
-    public ApacheClientProvider() {}
+    public JavaClientWorkloads() {}
 
     @Override
     public ClientWorkload lock(List<String> servers, Map<String, String> properties, int sessions) throws Exception {
@@ -23,7 +26,14 @@ public final class ApacheClientProvider implements ClientWorkloadProvider {
 
     @Override
     public ClientWorkload sharedSession(String server, Map<String, String> properties, int threads) throws Exception {
-        return new SharedSessionWorkload(CuratorSessions.open(server, properties), threads);
+        CuratorFramework client = CuratorSessions.open(server, properties);
+        return new SharedSessionWorkload(new SharedSessionWorkload.ApacheSession(client, client.getZookeeperClient().getZooKeeper()), threads);
+    }
+
+    @Override
+    public ClientWorkload zookitSession(String server, Map<String, String> properties, int threads) throws Exception {
+        Client client = Client.connect(ClientOptions.of(server).withProperties(properties));
+        return new SharedSessionWorkload(new SharedSessionWorkload.ZookitSession(client, client.blocking()), threads);
     }
 
     @Override
