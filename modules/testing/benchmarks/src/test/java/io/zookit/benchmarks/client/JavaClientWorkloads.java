@@ -3,11 +3,11 @@ package io.zookit.benchmarks.client;
 import io.zookit.benchmarks.ClientWorkloadProvider;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
-import org.apache.curator.framework.CuratorFramework;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.curator.framework.CuratorFramework;
 
 /** Provides the workloads of this package to the driver. */
 public final class JavaClientWorkloads implements ClientWorkloadProvider {
@@ -27,7 +27,10 @@ public final class JavaClientWorkloads implements ClientWorkloadProvider {
     @Override
     public ClientWorkload sharedSession(String server, Map<String, String> properties, int threads) throws Exception {
         CuratorFramework client = CuratorSessions.open(server, properties);
-        return new SharedSessionWorkload(new SharedSessionWorkload.ApacheSession(client, client.getZookeeperClient().getZooKeeper()), threads);
+        return new SharedSessionWorkload(
+                new SharedSessionWorkload.ApacheSession(
+                        client, client.getZookeeperClient().getZooKeeper()),
+                threads);
     }
 
     @Override
