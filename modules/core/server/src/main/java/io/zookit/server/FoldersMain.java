@@ -84,6 +84,8 @@ final class FoldersMain {
     /** Returns whether the data was written without a separate {@code dataLogDir}. */
     private boolean hasLogInDataDir() throws IOException {
         if (ReplacementJournal.isCommandPending(config)) {
+            // An interrupted command may have moved the logs away. Its staging folder shows which directories it has
+            // used.
             return Files.notExists(config.dataLogDir().resolve(Directories.STAGING));
         }
         DataDirectory selected = withAnyOwner();
@@ -106,7 +108,7 @@ final class FoldersMain {
         return !isStandard || inventory.foldersOf(storage).stream().anyMatch(FolderContent::hasValues);
     }
 
-    /** The scripts lack the server's settings, so this also selects a recorded owner that needs {@code plugin.storage}. */
+    /** Selects the storage plugin that the directory records as its owner, because a script may not know {@code plugin.storage}. */
     private DataDirectory withAnyOwner() {
         return directory
                 .pluginOwner()

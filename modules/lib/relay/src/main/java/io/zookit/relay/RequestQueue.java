@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests without a response. A request is held until it could be sent again after a move with the same meaning. The requests in flight are
- * therefore writes and repeatable reads followed by other reads, or a single authentication request.
+ * The requests of a session that have no response yet. After a move to another member, the requests in flight are sent again, and must have the
+ * same meaning. Two rules ensure that. A write is held while an earlier read could return another result if it were sent again. An authentication
+ * request is never in flight together with another request.
  */
 final class RequestQueue {
     /** Bounds the work of a replay, because the member searches its recent changes for each such read. */
@@ -73,6 +74,7 @@ final class RequestQueue {
     /**
      * Returns the next request that may be sent, which is then in flight, or {@code null}.
      *
+     * @param pinned whether the session cannot move, so that no write needs to be held
      * @param readsOnly whether only a read or a ping may be sent
      */
     @Nullable

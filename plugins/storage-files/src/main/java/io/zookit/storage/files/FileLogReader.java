@@ -90,7 +90,7 @@ final class FileLogReader implements LogReader {
     }
 
     private @Nullable LogCursor openFirst() {
-        LogFile first = log.first(afterZxid, candidate -> missing.noneBetween(afterZxid, candidate.firstZxid()));
+        LogFile first = log.first(afterZxid, candidate -> missing.hasProofOfNoGap(afterZxid, candidate.firstZxid()));
         return first == null ? null : open(first);
     }
 
@@ -137,7 +137,7 @@ final class FileLogReader implements LogReader {
     private @Nullable LogCursor handleEndOfFile(LogCursor entries, long limit, @Nullable LogFile successor) {
         LogFile logFile = Objects.requireNonNull(current);
         long last = Math.max(lastZxid, afterZxid);
-        if (successor != null && missing.noneBetween(last, successor.firstZxid())) {
+        if (successor != null && missing.hasProofOfNoGap(last, successor.firstZxid())) {
             return open(successor);
         }
         if (!log.contains(logFile)) {
@@ -168,7 +168,7 @@ final class FileLogReader implements LogReader {
             throw LogEnd.noHeader(logFile.path());
         }
         LogEnd logEnd = LogEnd.of(Objects.requireNonNull(file), logFile.path(), entries, entries.problem());
-        if (missing.areBetween(last, next, logEnd.isTorn())) {
+        if (missing.hasEvidenceOfGap(last, next, logEnd.isTorn())) {
             throw LogEnd.damaged(
                     logFile.path(),
                     entries.offset(),

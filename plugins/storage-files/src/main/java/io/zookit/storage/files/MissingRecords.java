@@ -17,7 +17,7 @@ record MissingRecords(LogLinks links, SnapshotStore snapshots) {
      * @param next the first zxid of the later file
      * @param isTorn whether the earlier file ends with bytes that are not a valid entry
      */
-    boolean areBetween(long last, long next, boolean isTorn) {
+    boolean hasEvidenceOfGap(long last, long next, boolean isTorn) {
         return links.previousOf(next) > last
                 || (isTorn
                         && isJump(last, next)
@@ -25,7 +25,7 @@ record MissingRecords(LogLinks links, SnapshotStore snapshots) {
     }
 
     /** Returns whether the files before the one that starts with {@code next} provably have nothing after {@code last}. */
-    boolean noneBetween(long last, long next) {
+    boolean hasProofOfNoGap(long last, long next) {
         if (next - 1 <= last) {
             return true;
         }

@@ -13,8 +13,8 @@ public interface Replica {
     void roleChanged(Role role, long epoch);
 
     /**
-     * Queues a transaction for the log; {@link Consensus#logged} reports when it is durable. Called in zxid order on
-     * the state thread, from within {@link Consensus#propose}.
+     * Queues a transaction for the log; {@link Consensus#logged} reports when it is durable. Called in zxid order, by one
+     * thread at a time. A standalone server calls it from within {@link Consensus#propose}, and a member from its consensus thread.
      *
      * @param zxid the zxid of the transaction
      * @param record the serialized transaction

@@ -67,7 +67,8 @@ public record PluginConfig(Path source, Map<String, String> entries) {
                 .filter(PluginConfig::isShared)
                 .forEach(entry -> entries.put(entry.key(), entry.value()));
         if (entries.keySet().stream().noneMatch(key -> key.startsWith("plugin."))) {
-            // Only a third-party plugin can have an alias that the server does not define.
+            // No third-party plugin is selected, so an unknown key without one of Zookit's prefixes cannot be a
+            // plugin's setting.
             entries.keySet().removeIf(key -> !KeyCatalogue.isOwn(key));
         }
         return new PluginConfig(source, entries);
@@ -78,9 +79,9 @@ public record PluginConfig(Path source, Map<String, String> entries) {
             // The server lines choose between these. With single, each member of an ensemble would run on its own.
             return !List.of("single", "zab").contains(entry.value());
         }
-        return entry.key().startsWith("plugin.")
-                || (KeyCatalogue.find(entry.key()).isEmpty()
-                        && !LOCAL_KEYS.matcher(entry.key()).matches());
+        boolean isServerKey = KeyCatalogue.find(entry.key()).isPresent();
+        boolean isLocal = LOCAL_KEYS.matcher(entry.key()).matches();
+        return entry.key().startsWith("plugin.") || !(isServerKey || isLocal);
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
  * Leading    the quorum is lost, a stalled disk holds up writes, the epoch has no zxids left,
  *            or another server must lead     ► Looking
  * </pre>
+ * {@link io.zookit.zab.leader.Leading} implements the leader, and {@link io.zookit.zab.learner.LearnerRole} both Following and Observing.
  * Every transition goes through {@link Transitions}. A role ignores events that do not apply to it, and
  * an instance of this class itself ignores all of them.
  */

@@ -36,15 +36,15 @@ record ResyncTarget(
         Config config, MembershipText members, Lines kind, long epoch, Set<Long> absentVoters, Agreement agreement) {
     /** How the leader's membership relates to the configured lines. */
     enum Lines {
-        /** The stopped member stores it, and it overrides the configured lines. */
+        /** The leader's membership results from a reconfiguration, so the stopped member stores it and ignores its configured lines. */
         OVERRIDING,
-        /** The configured lines apply, and must match it. */
+        /** The configured lines apply, and must match the leader's membership. */
         REQUIRED,
-        /** It comes from the znode of Apache ZooKeeper, which an old snapshot may have supplied. */
+        /** The membership was read from a ZooKeeper leader's {@code /zookeeper/config}, which may date from an old snapshot. */
         UNVERIFIED
     }
 
-    /** What it proves that a quorum has the leader's digest. */
+    /** Why the members of a quorum have the leader's digest. */
     enum Agreement {
         /** The members of a quorum have confirmed the data independently. */
         CONFIRMED,
@@ -131,7 +131,10 @@ record ResyncTarget(
     /** Returns the value that replaces the member's stored membership. */
     String storedMembership(String before) {
         return MembershipRules.valueAfterResync(
-                serverId(), lines(), before, kind == Lines.OVERRIDING ? members : members.withVersion(0));
+                serverId(),
+                configuredMembership(),
+                before,
+                kind == Lines.OVERRIDING ? members : members.withVersion(0));
     }
 
     void printNextSteps(String file, PrintWriter out) {
@@ -161,9 +164,10 @@ record ResyncTarget(
 
     /** Returns whether the configured server lines must be changed to match the ensemble.  */
     private boolean needsOtherLines() {
-        boolean otherVotersMatch = MembershipDifferences.between(otherVoters(lines()), otherVoters(members))
+        boolean otherVotersMatch = MembershipDifferences.between(
+                        otherVoters(configuredMembership()), otherVoters(members))
                 .isEmpty();
-        return kind != Lines.OVERRIDING && !(otherVotersMatch && members.hasSameQuorumAs(lines()));
+        return kind != Lines.OVERRIDING && !(otherVotersMatch && members.hasSameQuorumAs(configuredMembership()));
     }
 
     private MembershipText otherVoters(MembershipText all) {
@@ -172,7 +176,7 @@ record ResyncTarget(
         return new MembershipText(0, servers, new TreeMap<>(), new TreeMap<>());
     }
 
-    private MembershipText lines() {
+    private MembershipText configuredMembership() {
         return ConfiguredLines.parse(config).withVersion(ConfiguredLines.version(config));
     }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ACCEPT stage. Accepts connections within the connection limits, and reports closed connections to the state
- * thread. Runs on transport threads.
+ * thread. The {@link io.zookit.spi.transport.Transport} plugin calls it on its own threads.
  */
 public final class AcceptStage implements ConnectionHandler {
     private final DecodeStage decode;
