@@ -1,14 +1,11 @@
 package io.zookit.export;
 
 import io.zookit.export.LineReader.Line;
-import io.zookit.model.Acl;
 import io.zookit.model.ZnodePath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +20,6 @@ public final class ExportReader {
     /** The approximate memory of a {@link Position} without the characters of its path. */
     private static final int POSITION_BYTES = 88;
 
-    private static final int SAMPLED_ACL_ENTRIES_MAX = 1_000;
-
     private record Position(String path, long offset, long line) {}
 
     private record Znode(SubtreeEntry entry, Line line) {}
@@ -36,11 +31,6 @@ public final class ExportReader {
     /** The znodes in tree order, or empty if the file is in that order. */
     private final List<Position> index = new ArrayList<>();
 
-    /** The first znode with each ACL, without its data. */
-    private final Map<List<Acl>, SubtreeEntry> aclSamples = new LinkedHashMap<>();
-
-    private long sampledAclEntries;
-    private @Nullable SubtreeEntry largest;
     private long znodeCount;
     private long indexBytes;
 
@@ -73,8 +63,7 @@ public final class ExportReader {
                 completeness.addClosing(json.checksum(), line.number());
                 return;
             }
-            SubtreeEntry entry = json == null ? legacyFormat.orElseThrow().parse(line) : json.entry();
-            String path = entry.relativePath();
+            String path = (json == null ? legacyFormat.orElseThrow().parse(line) : json.entry()).relativePath();
             // The path is appended to the target. An invalid one could address a znode outside it.
             String problem = ZnodePath.problem(path);
             if (problem != null) {
@@ -82,7 +71,6 @@ public final class ExportReader {
             }
             completeness.addZnode(path, line.number());
             hierarchy.add(path, line.number());
-            sample(entry);
             znodeCount++;
         });
         if (znodeCount == 0) {
@@ -92,22 +80,6 @@ public final class ExportReader {
             completeness.finish();
         }
         return hierarchy;
-    }
-
-    private void sample(SubtreeEntry entry) {
-        if (sampledAclEntries <= SAMPLED_ACL_ENTRIES_MAX && !aclSamples.containsKey(entry.acl())) {
-            aclSamples.put(entry.acl(), new SubtreeEntry(entry.relativePath(), null, entry.acl(), 0));
-            sampledAclEntries += entry.acl().size();
-        }
-        largest = largest == null || entry.dataBytes() > largest.dataBytes() ? entry : largest;
-    }
-
-    /** Returns znodes that include every ACL and the largest value. They are few unless the file has many ACLs, which spares a check from reading it again. */
-    public Iterator<SubtreeEntry> representatives() {
-        return sampledAclEntries > SAMPLED_ACL_ENTRIES_MAX
-                ? entries()
-                : Stream.concat(aclSamples.values().stream(), Stream.ofNullable(largest))
-                        .iterator();
     }
 
     private HierarchyCheck buildIndex(long indexBytesMax) {

@@ -52,7 +52,7 @@ final class LineReader {
     @Nullable
     Line next() {
         long offset = bufferOffset + buffer.position();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         while (fill()) {
             int start = buffer.position();
             int end = start;

@@ -38,10 +38,6 @@ public record SubtreeEntry(String relativePath, byte @Nullable [] data, List<Acl
         return top.equals(ZnodePath.ROOT) ? relativePath : top + relativePath;
     }
 
-    public int dataBytes() {
-        return data == null ? 0 : data.length;
-    }
-
     public boolean hasSameContent(SubtreeEntry other, boolean withAcl) {
         return Arrays.equals(data, other.data) && (!withAcl || acl.equals(other.acl));
     }

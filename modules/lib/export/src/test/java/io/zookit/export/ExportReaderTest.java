@@ -56,25 +56,6 @@ class ExportReaderTest {
     }
 
     @Test
-    void theRepresentativesIncludeEveryAclAndTheLargestValue() {
-        for (int acls : List.of(3, 2_000)) {
-            ExportWriter writer = new ExportWriter();
-            StringBuilder file = new StringBuilder(TOP);
-            for (int i = 0; i < 3_000; i++) {
-                List<Acl> acl = List.of(new Acl(1, new Id("sasl", "user" + i % acls)));
-                file.append(writer.line(new SubtreeEntry("/" + i, new byte[i == 2_500 ? 9 : 1], acl, 0)));
-            }
-            List<SubtreeEntry> found = new ArrayList<>();
-            reader((file + END).getBytes(UTF_8)).representatives().forEachRemaining(found::add);
-
-            assertEquals(
-                    acls + 1, found.stream().map(SubtreeEntry::acl).distinct().count());
-            assertTrue(found.stream().anyMatch(entry -> entry.dataBytes() == 9));
-            assertEquals(acls == 3 ? 5 : 3_001, found.size());
-        }
-    }
-
-    @Test
     void textAppearsAsText() {
         ExportWriter writer = new ExportWriter();
         assertEquals(

@@ -24,11 +24,7 @@ final class CopyCommand extends TransferCommand {
         ClusterSubtree cluster = (ClusterSubtree) to;
         checkNoOverlap(from, cluster);
         checkSource(from);
-        // Nothing can differ in an empty target, so only the ACLs and the sizes need a check.
-        Map<Kind, Integer> counts =
-                from instanceof FileSubtree file && !to.entries().hasNext()
-                        ? count(from, file.representatives(), to)
-                        : count(from, to);
+        Map<Kind, Integer> counts = count(from, to);
         if (counts.getOrDefault(Kind.CHANGE, 0) > 0 && !replaces) {
             throw CommandException.failed(
                     Plural.of(counts.getOrDefault(Kind.CHANGE, 0), "znode already exists", "znodes already exist")

@@ -59,15 +59,7 @@ final class FileSubtree implements Subtree {
         if (reader == null && !Files.exists(path)) {
             return Collections.emptyIterator();
         }
-        return checked(validated().entries());
-    }
-
-    /** See {@link ExportReader#representatives}. */
-    Iterator<SubtreeEntry> representatives() {
-        return checked(validated().representatives());
-    }
-
-    private Iterator<SubtreeEntry> checked(Iterator<SubtreeEntry> entries) {
+        Iterator<SubtreeEntry> entries = validated().entries();
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

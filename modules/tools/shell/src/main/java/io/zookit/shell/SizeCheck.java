@@ -26,8 +26,9 @@ final class SizeCheck {
 
     /** Adds a znode that will be written. */
     void add(SubtreeEntry entry) {
-        if (entry.dataBytes() > largestBytes) {
-            largestBytes = entry.dataBytes();
+        byte[] data = entry.data();
+        if (data != null && data.length > largestBytes) {
+            largestBytes = data.length;
             largest = entry;
         }
     }

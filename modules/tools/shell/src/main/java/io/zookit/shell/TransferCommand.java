@@ -1,10 +1,8 @@
 package io.zookit.shell;
 
-import io.zookit.export.SubtreeEntry;
 import io.zookit.shell.SubtreeComparison.Kind;
 import io.zookit.subtree.SubtreeException;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -54,11 +52,6 @@ abstract class TransferCommand extends ExtendedCommand {
      * @throws CommandException if an ACL or a value cannot be written to the target
      */
     Map<Kind, Integer> count(Subtree from, Subtree to) {
-        return count(from, from.entries(), to);
-    }
-
-    /** Like {@link #count(Subtree, Subtree)}, for some znodes of the source. */
-    Map<Kind, Integer> count(Subtree from, Iterator<SubtreeEntry> entries, Subtree to) {
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {
             counts.put(kind, 0);
@@ -68,7 +61,7 @@ abstract class TransferCommand extends ExtendedCommand {
                 : Optional.empty();
         Optional<SizeCheck> sizes =
                 to instanceof ClusterSubtree cluster ? Optional.of(new SizeCheck(from, cluster)) : Optional.empty();
-        SubtreeComparison.of(entries, to.entries(), !withoutAcl, (kind, entry) -> {
+        compare(from, to, (kind, entry) -> {
             counts.merge(kind, 1, Integer::sum);
             if (kind != Kind.DELETE) {
                 acls.ifPresent(check -> check.add(entry));
