@@ -65,7 +65,7 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
@@ -73,7 +73,7 @@
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Whether each class of unit tests is listed when it runs. Failures, and the totals of each module, are always printed. -->
         <zookit.printEachClass>false</zookit.printEachClass>
-        <!-- The profile "java-17" overrides this. -->
+        <!-- The profile "java-25" overrides this. -->
         <zookit.failOnWarning>false</zookit.failOnWarning>
         <!-- The profile "coverage" sets this JVM option of the tests. -->
         <zookit.coverageAgent/>
@@ -95,37 +95,37 @@
         <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
         <jackson.version>2.23.1</jackson.version>
-        <jline.version>4.7.0</jline.version>
+        <jline.version>4.7.1</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
-        <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+        <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
         <prometheus.version>1.10.0</prometheus.version>
 
         <!-- Tests only. -->
-        <junit.version>5.14.3</junit.version>
-        <archunit.version>1.5.0</archunit.version>
-        <jazzer.version>0.24.0</jazzer.version>
-        <jimfs.version>1.3.1</jimfs.version>
+        <junit.version>5.14.5</junit.version>
+        <archunit.version>1.5.1</archunit.version>
+        <jazzer.version>0.30.0</jazzer.version>
+        <jimfs.version>1.3.2</jimfs.version>
         <jqwik.version>1.10.1</jqwik.version>
         <lincheck.version>3.7</lincheck.version>
-        <lincheck.kotlin.version>2.2.0</lincheck.kotlin.version>
+        <lincheck.kotlin.version>2.5.0</lincheck.kotlin.version>
         <jmh.version>1.37</jmh.version>
         <kerby.version>2.1.2</kerby.version>
         <zookeeper.version>3.10.0</zookeeper.version>
         <curator.version>5.9.0</curator.version>
         <zkclient.version>0.11</zkclient.version>
-        <metrics-core.version>4.1.12.1</metrics-core.version>
-        <snappy.version>1.1.10.5</snappy.version>
-        <commons-cli.version>1.5.0</commons-cli.version>
-        <snakeyaml.version>2.5</snakeyaml.version>
-        <asm.version>9.9.1</asm.version>
+        <metrics-core.version>4.2.40</metrics-core.version>
+        <snappy.version>1.1.10.13</snappy.version>
+        <commons-cli.version>1.11.0</commons-cli.version>
+        <snakeyaml.version>2.7</snakeyaml.version>
+        <asm.version>9.11.1</asm.version>
 
         <!-- Build tools. -->
-        <errorprone.version>2.42.0</errorprone.version>
-        <jacoco.version>0.8.14</jacoco.version>
-        <nullaway.version>0.12.12</nullaway.version>
-        <palantir-java-format.version>2.80.0</palantir-java-format.version>
-        <maven.version>3.8.8</maven.version>
-        <maven-plugin-tools.version>3.15.1</maven-plugin-tools.version>
+        <errorprone.version>2.54.0</errorprone.version>
+        <jacoco.version>0.8.16</jacoco.version>
+        <nullaway.version>0.14.4</nullaway.version>
+        <palantir-java-format.version>2.103.0</palantir-java-format.version>
+        <maven.version>3.10.3</maven.version>
+        <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
     </properties>
 
     <dependencyManagement>
@@ -548,12 +548,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.3.1</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.14.1</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <parameters>true</parameters>
                     </configuration>
@@ -580,7 +580,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.4</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <!-- Unit tests are in the same package as the code under test; module encapsulation is tested on the
                              distribution. -->
@@ -598,7 +598,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-failsafe-plugin</artifactId>
-                    <version>3.5.4</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
@@ -615,7 +615,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.4.2</version>
+                    <version>3.5.1</version>
                     <configuration>
                         <archive>
                             <manifest>
@@ -628,43 +628,43 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.9.0</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-antrun-plugin</artifactId>
-                    <version>3.1.0</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-assembly-plugin</artifactId>
-                    <version>3.7.1</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.vafer</groupId>
                     <artifactId>jdeb</artifactId>
-                    <version>1.14</version>
+                    <version>1.15</version>
                 </plugin>
                 <!-- mvn package cyclonedx:makeAggregateBom -Dserver: a bill of materials of the distribution, target/zookit.cdx.json. -->
                 <plugin>
                     <groupId>org.cyclonedx</groupId>
                     <artifactId>cyclonedx-maven-plugin</artifactId>
-                    <version>2.9.1</version>
+                    <version>2.9.3</version>
                     <configuration>
                         <outputName>zookit.cdx</outputName>
                         <outputFormat>json</outputFormat>
@@ -678,7 +678,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.2</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>prerequisites</id>
@@ -689,10 +689,10 @@
                         <configuration>
                             <rules>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[3.8,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                             </rules>
                         </configuration>
@@ -702,7 +702,7 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>2.46.1</version>
+                <version>3.12.0</version>
                 <configuration>
                     <java>
                         <includes>
@@ -958,9 +958,9 @@
         </profile>
         <!-- Each JDK adds warnings, so they fail the pre-merge tier only on the oldest supported one. -->
         <profile>
-            <id>java-17</id>
+            <id>java-25</id>
             <activation>
-                <jdk>17</jdk>
+                <jdk>25</jdk>
             </activation>
             <properties>
                 <zookit.failOnWarning>true</zookit.failOnWarning>
@@ -1047,7 +1047,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-source-plugin</artifactId>
-                        <version>3.3.1</version>
+                        <version>3.5.0</version>
                         <executions>
                             <execution>
                                 <id>sources</id>
@@ -1060,7 +1060,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-javadoc-plugin</artifactId>
-                        <version>3.11.2</version>
+                        <version>3.12.0</version>
                         <configuration>
                             <quiet>true</quiet>
                             <!-- Error Prone already checks the comments in the pre-merge tier. -->

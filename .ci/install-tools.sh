@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets JAVA25_HOME and OLD_BASH.
+# Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets OLD_BASH.
 
 if [ "$(id -u)" != 0 ]; then
   echo "Run this as root: some tests switch users and create network namespaces. Other users can run mvn verify -Ppremerge or .ci/full." >&2
@@ -46,14 +46,4 @@ fi
 if [ -z "${OLD_BASH:-}" ]; then
   install_from_conda_forge bash bash=4.4.18
   export OLD_BASH="$tools/bash/bin/bash"
-fi
-
-for jdk in /usr/lib/jvm/*; do
-  if grep -qs '^JAVA_VERSION="25[."]' "$jdk/release"; then
-    JAVA25_HOME="${JAVA25_HOME:-$jdk}"
-  fi
-done
-if [ -z "${JAVA25_HOME:-}" ]; then
-  install_from_conda_forge java openjdk=25
-  JAVA25_HOME="$tools/java/lib/jvm"
 fi

@@ -14,7 +14,7 @@
     <description>The parent POM of a plugin. It adds the SPI and the contract tests, and builds target/plugin.</description>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
         <zookit.version>2.0.0-SNAPSHOT</zookit.version>
@@ -48,7 +48,7 @@
                 <dependency>
                     <groupId>org.jspecify</groupId>
                     <artifactId>jspecify</artifactId>
-                    <version>1.0.0</version>
+                    <version>1.0.1</version>
                     <scope>provided</scope>
                 </dependency>
                 <!-- The contract tests; JUnit comes with them. -->
@@ -115,12 +115,12 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-resources-plugin</artifactId>
-                        <version>3.3.1</version>
+                        <version>3.5.0</version>
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>
-                        <version>3.14.1</version>
+                        <version>3.16.0</version>
                         <executions>
                             <!-- Lets the tests use JDK modules that the plugin does not require. -->
                             <execution>
@@ -134,7 +134,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-surefire-plugin</artifactId>
-                        <version>3.5.4</version>
+                        <version>3.7.0</version>
                         <configuration>
                             <!-- Tests are in the same package as the code under test. -->
                             <useModulePath>false</useModulePath>
@@ -144,7 +144,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-failsafe-plugin</artifactId>
-                        <version>3.5.4</version>
+                        <version>3.7.0</version>
                         <configuration>
                             <useModulePath>false</useModulePath>
                         </configuration>
@@ -160,28 +160,28 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-jar-plugin</artifactId>
-                        <version>3.4.2</version>
+                        <version>3.5.1</version>
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-install-plugin</artifactId>
-                        <version>3.1.4</version>
+                        <version>3.2.0</version>
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-deploy-plugin</artifactId>
-                        <version>3.1.4</version>
+                        <version>3.2.0</version>
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-site-plugin</artifactId>
-                        <version>3.21.0</version>
+                        <version>3.22.0</version>
                     </plugin>
                     <!-- Copy target/plugin into the server's plugins/. It contains the plugin and its libraries. -->
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-dependency-plugin</artifactId>
-                        <version>3.9.0</version>
+                        <version>3.11.0</version>
                         <executions>
                             <execution>
                                 <id>plugin-libraries</id>
@@ -251,7 +251,7 @@
                         <plugin>
                             <groupId>com.diffplug.spotless</groupId>
                             <artifactId>spotless-maven-plugin</artifactId>
-                            <version>2.46.1</version>
+                            <version>3.12.0</version>
                         </plugin>
                     </plugins>
                 </pluginManagement>
@@ -279,13 +279,13 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-install-plugin</artifactId>
-                        <version>3.1.4</version>
+                        <version>3.2.0</version>
                         <inherited>false</inherited>
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-deploy-plugin</artifactId>
-                        <version>3.1.4</version>
+                        <version>3.2.0</version>
                         <inherited>false</inherited>
                     </plugin>
                 </plugins>

@@ -156,6 +156,9 @@
     </dependencies>
 
     <build>
+        <filters>
+            <filter>${project.build.directory}/commit.properties</filter>
+        </filters>
         <resources>
             <resource>
                 <directory>src/main/resources</directory>
@@ -167,7 +170,7 @@
             </resource>
         </resources>
         <plugins>
-            <!-- Sets zookit.commit, unless the command line does. Without a repository, it uses the file that git archive fills in. -->
+            <!-- Records the commit, unless the command line sets zookit.commit. Without a repository, it uses the file that git archive fills in. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
@@ -179,7 +182,6 @@
                             <goal>run</goal>
                         </goals>
                         <configuration>
-                            <exportAntProperties>true</exportAntProperties>
                             <target xmlns:if="ant:if">
                                 <available file="${project.basedir}/../../../.git" property="git.present"/>
                                 <exec if:set="git.present" executable="git" dir="${project.basedir}/../../.." failifexecutionfails="false"
@@ -194,6 +196,8 @@
                                         <striplinebreaks/>
                                     </filterchain>
                                 </loadfile>
+                                <property name="zookit.commit" value="unknown"/>
+                                <echo file="${project.build.directory}/commit.properties" message="built.commit=${zookit.commit}"/>
                             </target>
                         </configuration>
                     </execution>

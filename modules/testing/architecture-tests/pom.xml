@@ -566,7 +566,7 @@
                                         <arg>-XDcompilePolicy=simple</arg>
                                         <arg>--should-stop=ifError=FLOW</arg>
                                         <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                        <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF</arg>
+                                        <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF</arg>
                                     </compilerArgs>
                                     <annotationProcessorPaths>
                                         <path>

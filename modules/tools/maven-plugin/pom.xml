@@ -16,7 +16,7 @@
     <description>A Maven plugin that assembles a custom distribution from a list of plugins.</description>
 
     <prerequisites>
-        <maven>3.8</maven>
+        <maven>3.10</maven>
     </prerequisites>
 
     <dependencies>

@@ -12,7 +12,7 @@ class ServerVersionTest {
         "0a1b2c3, 0a1b2c3",
         "0a1b2c3-dirty, 0a1b2c3-dirty",
         "$Format:%H$, unknown",
-        "${zookit.commit}, unknown",
+        "${built.commit}, unknown",
         "'', unknown"
     })
     void onlyARecordedCommitIsReported(String recorded, String reported) {
