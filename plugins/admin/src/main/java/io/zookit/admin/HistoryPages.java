@@ -118,14 +118,13 @@ final class HistoryPages implements PluginPages {
                         () -> new ServerBusyException("History needs the module history, which this distribution omits."
                                 + " Remove the line -history from its plugin list."));
         Map<String, String> parameters = request.parameters();
-        Map<String, @Nullable Object> fields =
-                switch (request.path().substring(PATH.length())) {
-                    case "/range" -> history.range();
-                    case "/changes" -> history.changes(parameters);
-                    case "/deletions" -> history.deletions(parameters);
-                    case "/znodes" -> history.znodes(parameters);
-                    default -> history.undelete(parameters, caller.client(), caller.scheme(), caller.credentials());
-                };
+        Map<String, @Nullable Object> fields = switch (request.path().substring(PATH.length())) {
+            case "/range" -> history.range();
+            case "/changes" -> history.changes(parameters);
+            case "/deletions" -> history.deletions(parameters);
+            case "/znodes" -> history.znodes(parameters);
+            default -> history.undelete(parameters, caller.client(), caller.scheme(), caller.credentials());
+        };
         return json(OK, fields, Map.of());
     }
 

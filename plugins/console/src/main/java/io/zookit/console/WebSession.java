@@ -48,8 +48,10 @@ final class WebSession implements AutoCloseable {
 
     /** Returns the user's access to the admin commands, or empty for a visitor without a login. */
     Optional<CallerAccess> adminAccess(PeerFacts client) {
-        return Optional.ofNullable(credentials).flatMap(login -> server.state()
-                .flatMap(state -> state.authenticate(client, "digest", login.getBytes(StandardCharsets.UTF_8))));
+        return Optional.ofNullable(credentials)
+                .flatMap(login -> server.state()
+                        .flatMap(
+                                state -> state.authenticate(client, "digest", login.getBytes(StandardCharsets.UTF_8))));
     }
 
     boolean writes() {

@@ -164,7 +164,7 @@ final class WebSessions implements AutoCloseable {
 
     private WebSession guest(PeerFacts client) {
         GuestKey key = new GuestKey(client.remoteAddress().getAddress(), client.certificates());
-        return guests.computeIfAbsent(key, unused -> new WebSession(server, client, null, false, cache))
+        return guests.computeIfAbsent(key, _ -> new WebSession(server, client, null, false, cache))
                 .markUsed(clock.monotonicMillis());
     }
 

@@ -134,15 +134,14 @@ final class Znodes implements AutoCloseable {
         if (response.code() == ErrorCode.OK) {
             return response.body();
         }
-        int permissions =
-                switch (request.operation()) {
-                    case CREATE -> Permissions.CREATE;
-                    case DELETE -> Permissions.DELETE;
-                    case SET_DATA -> Permissions.WRITE;
-                    case SET_ACL -> Permissions.ADMIN;
-                    case GET_ACL -> Permissions.READ | Permissions.ADMIN;
-                    default -> Permissions.READ;
-                };
+        int permissions = switch (request.operation()) {
+            case CREATE -> Permissions.CREATE;
+            case DELETE -> Permissions.DELETE;
+            case SET_DATA -> Permissions.WRITE;
+            case SET_ACL -> Permissions.ADMIN;
+            case GET_ACL -> Permissions.READ | Permissions.ADMIN;
+            default -> Permissions.READ;
+        };
         String path = request.path();
         if (response.code() == ErrorCode.NO_AUTH) {
             boolean checksParentAcl = permissions == Permissions.CREATE || permissions == Permissions.DELETE;

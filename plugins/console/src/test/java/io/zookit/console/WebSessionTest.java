@@ -145,8 +145,9 @@ class WebSessionTest {
     @Test
     void anExportThatFailsCannotBeContinued() {
         WebSession visitor = visitor();
-        assertThrows(ServerBusyException.class, () -> kept.exports()
-                .begin(visitor, new SubtreeExport(visitor.znodes(), "/")));
+        assertThrows(
+                ServerBusyException.class,
+                () -> kept.exports().begin(visitor, new SubtreeExport(visitor.znodes(), "/")));
         assertThrows(RefusedException.class, () -> kept.exports().resume(visitor, 1));
     }
 }

@@ -120,8 +120,10 @@ final class BeanKinds {
                 new BeanAttribute("ElectionAddress", String.class, facts -> addresses(facts, id, "election_addresses")),
                 fact("ClientAddress", String.class, "voting_view", "current_config", id, "client_address"),
                 new BeanAttribute("LearnerType", String.class, facts -> "PARTICIPANT"),
-                new BeanAttribute("Leader", boolean.class, facts -> facts.text("leader", "leader_id")
-                        .equals(id)));
+                new BeanAttribute(
+                        "Leader",
+                        boolean.class,
+                        facts -> facts.text("leader", "leader_id").equals(id)));
     }
 
     private static @Nullable String addresses(ResponseCache facts, String id, String kind) {
@@ -159,14 +161,17 @@ final class BeanKinds {
 
     /** Returns an attribute for a numeric setting that every ensemble configuration must contain. */
     private static BeanAttribute line(String name, String key) {
-        return new BeanAttribute(name, int.class, facts -> facts.text("initial_configuration", "initial_configuration")
-                .lines()
-                .filter(line -> line.startsWith(key + "="))
-                .map(line -> line.substring(key.length() + 1).trim())
-                .filter(value -> value.matches("[0-9]{1,9}"))
-                .map(Integer::valueOf)
-                .findFirst()
-                .orElse(null));
+        return new BeanAttribute(
+                name,
+                int.class,
+                facts -> facts.text("initial_configuration", "initial_configuration")
+                        .lines()
+                        .filter(line -> line.startsWith(key + "="))
+                        .map(line -> line.substring(key.length() + 1).trim())
+                        .filter(value -> value.matches("[0-9]{1,9}"))
+                        .map(Integer::valueOf)
+                        .findFirst()
+                        .orElse(null));
     }
 
     private static @Nullable String lastZxid(ResponseCache facts) {

@@ -41,18 +41,17 @@ class BeanTreeTest {
 
         @Override
         public CommandAnswer run(String command, Map<String, String> parameters) {
-            Map<String, Object> facts =
-                    switch (command) {
-                        case "configuration" -> Map.of("client_port", 2181L);
-                        case "server_stats" -> Map.of("server_stats", Map.of("num_alive_client_connections", 2));
-                        case "connections" ->
-                            Map.of(
-                                    "connections",
-                                    List.of(connection("10.0.0.1:40001", 0x10L)),
-                                    "secure_connections",
-                                    List.of(connection("[2001:db8:0:0:0:0:0:1]:40002", 0x11L)));
-                        default -> Map.of();
-                    };
+            Map<String, Object> facts = switch (command) {
+                case "configuration" -> Map.of("client_port", 2181L);
+                case "server_stats" -> Map.of("server_stats", Map.of("num_alive_client_connections", 2));
+                case "connections" ->
+                    Map.of(
+                            "connections",
+                            List.of(connection("10.0.0.1:40001", 0x10L)),
+                            "secure_connections",
+                            List.of(connection("[2001:db8:0:0:0:0:0:1]:40002", 0x11L)));
+                default -> Map.of();
+            };
             return new CommandAnswer(facts, null);
         }
 

@@ -130,8 +130,9 @@ class AbsenceIT {
             assertEquals(EventType.NodeDeleted, present.nextNodeEvent().getType());
             link.heal();
             owner.await(KeeperState.Expired);
-            assertThrows(KeeperException.SessionExpiredException.class, () -> owner.zk()
-                    .exists(home, false));
+            assertThrows(
+                    KeeperException.SessionExpiredException.class,
+                    () -> owner.zk().exists(home, false));
         }
     }
 

@@ -125,8 +125,9 @@ public class ApacheClientIT {
     void oversizedRequestClosesOnlyItsOwnConnection() throws Exception {
         try (Client greedy = Client.connect(server);
                 Client modest = Client.connect(server)) {
-            assertThrows(KeeperException.ConnectionLossException.class, () -> greedy.zk()
-                    .setData(home, new byte[1_200_000], -1));
+            assertThrows(
+                    KeeperException.ConnectionLossException.class,
+                    () -> greedy.zk().setData(home, new byte[1_200_000], -1));
             assertEquals("home", text(modest.zk().getData(home, false, null)));
             greedy.await(KeeperState.Disconnected);
             greedy.await(KeeperState.SyncConnected);
@@ -153,8 +154,9 @@ public class ApacheClientIT {
             owner.zk().create(home + "/e", null, OPEN, CreateMode.EPHEMERAL);
             Stat stat = watching.zk().exists(home + "/e", true);
             assertEquals(owner.zk().getSessionId(), stat.getEphemeralOwner());
-            assertThrows(KeeperException.NoChildrenForEphemeralsException.class, () -> watching.zk()
-                    .create(home + "/e/child", null, OPEN, CreateMode.PERSISTENT));
+            assertThrows(
+                    KeeperException.NoChildrenForEphemeralsException.class,
+                    () -> watching.zk().create(home + "/e/child", null, OPEN, CreateMode.PERSISTENT));
             owner.close();
             WatchedEvent event = watching.nextNodeEvent();
             assertEquals(EventType.NodeDeleted, event.getType());
@@ -236,8 +238,9 @@ public class ApacheClientIT {
             watching.zk().setData(home, bytes("x"), -1);
             watching.zk().exists("/", false);
             assertEquals(List.of(), watching.arrivedNodeEvents());
-            assertThrows(KeeperException.NoWatcherException.class, () -> watching.zk()
-                    .removeWatches(home, watching, WatcherType.Data, false));
+            assertThrows(
+                    KeeperException.NoWatcherException.class,
+                    () -> watching.zk().removeWatches(home, watching, WatcherType.Data, false));
         }
     }
 
@@ -297,8 +300,9 @@ public class ApacheClientIT {
             assertEquals("mine", text(stranger.zk().getData(home + "/a", false, null)));
             assertThrows(
                     KeeperException.NoAuthException.class, () -> stranger.zk().setData(home + "/a", bytes("x"), -1));
-            assertThrows(KeeperException.InvalidACLException.class, () -> alice.zk()
-                    .setACL(home + "/a", Arrays.asList(new ACL(31, new Id("nobody", "x"))), -1));
+            assertThrows(
+                    KeeperException.InvalidACLException.class,
+                    () -> alice.zk().setACL(home + "/a", Arrays.asList(new ACL(31, new Id("nobody", "x"))), -1));
         }
     }
 

@@ -66,8 +66,9 @@ class ChrootIT {
         try (Client inside = Client.connect(server.connectString() + "/missing")) {
             assertThrows(
                     KeeperException.NoNodeException.class, () -> inside.zk().getChildren("/", false));
-            assertThrows(KeeperException.NoNodeException.class, () -> inside.zk()
-                    .create("/a", null, OPEN, CreateMode.PERSISTENT));
+            assertThrows(
+                    KeeperException.NoNodeException.class,
+                    () -> inside.zk().create("/a", null, OPEN, CreateMode.PERSISTENT));
             inside.zk().create("/", null, OPEN, CreateMode.PERSISTENT);
             inside.zk().create("/a", null, OPEN, CreateMode.PERSISTENT);
             assertEquals(List.of("a"), inside.zk().getChildren("/", false));

@@ -148,8 +148,10 @@ class MixedEnsembleIT {
             startAmong(second, first, second, ours);
             reconfigure(ours, line(second, "observer"), null);
             awaitZnode("/before", second);
-            retry(second, "lists itself as an observer", client -> members(client)
-                    .contains(line(second, "observer")));
+            retry(
+                    second,
+                    "lists itself as an observer",
+                    client -> members(client).contains(line(second, "observer")));
             create(second, "/from-the-observer", ours);
             reconfigure(second, line(second, VOTER), null);
             awaitVoters(second, first, second, ours);

@@ -103,8 +103,10 @@ public final class FaultSuite {
     private static String report(String name, Throwable failure, FaultSchedule schedule, FaultRun run) {
         StringBuilder text = new StringBuilder(name + " failed:");
         String message = failure instanceof AssertionError ? failure.getMessage() : failure.toString();
-        String.valueOf(message).lines().limit(MESSAGE_LINES_MAX).forEach(line -> text.append("\n    ")
-                .append(line));
+        String.valueOf(message)
+                .lines()
+                .limit(MESSAGE_LINES_MAX)
+                .forEach(line -> text.append("\n    ").append(line));
         text.append("\n  schedule: ").append(schedule).append("\n  last events:");
         run.journal().stream()
                 .skip(Math.max(0, run.journal().size() - JOURNAL_LINES_MAX))

@@ -75,17 +75,15 @@ public record FileFault(Part part, Change change, int choice) {
 
     private Path select(MemberFiles files) {
         boolean mayLeaveANumber = change == Change.OLDER_COPY || change == Change.TRUNCATION;
-        List<Path> candidates =
-                switch (part) {
-                    case NEWEST_LOG -> files.newestFirst("log").subList(0, 1);
-                    case ANY_LOG -> files.newestFirst("log");
-                    case NEWEST_SNAPSHOT -> files.newestFirst("snapshot").subList(0, 1);
-                    case VALUE ->
-                        files.values().stream()
-                                .filter(file ->
-                                        !(mayLeaveANumber && file.toString().endsWith("Epoch")))
-                                .toList();
-                };
+        List<Path> candidates = switch (part) {
+            case NEWEST_LOG -> files.newestFirst("log").subList(0, 1);
+            case ANY_LOG -> files.newestFirst("log");
+            case NEWEST_SNAPSHOT -> files.newestFirst("snapshot").subList(0, 1);
+            case VALUE ->
+                files.values().stream()
+                        .filter(file -> !(mayLeaveANumber && file.toString().endsWith("Epoch")))
+                        .toList();
+        };
         return candidates.get(choice % candidates.size());
     }
 

@@ -119,9 +119,10 @@ class GatewayFaultsIT {
         applications.forEach(CuratorApplication::start);
         for (int round = 0; round < ROUNDS; round++) {
             Member victim = (round + outage.ordinal()) % 2 == 1
-                    ? Collections.max(ensemble.members(), Comparator.comparingLong(member -> member.word("cons")
-                            .lines()
-                            .count()))
+                    ? Collections.max(
+                            ensemble.members(),
+                            Comparator.comparingLong(
+                                    member -> member.word("cons").lines().count()))
                     : ensemble.awaitLeader();
             for (Member member : outage == Outage.ROLLING_RESTART ? ensemble.members() : List.of(victim)) {
                 inject(outage, member);

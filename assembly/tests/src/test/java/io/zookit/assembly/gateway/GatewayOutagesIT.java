@@ -141,8 +141,9 @@ class GatewayOutagesIT {
             try (Client reader = Client.connectReadOnly(gateway.connectString())) {
                 assertEquals(ZooKeeper.States.CONNECTEDREADONLY, reader.zk().getState());
                 assertEquals(0, reader.zk().exists("/kept", false).getVersion());
-                assertThrows(KeeperException.NotReadOnlyException.class, () -> reader.zk()
-                        .delete("/kept", -1));
+                assertThrows(
+                        KeeperException.NotReadOnlyException.class,
+                        () -> reader.zk().delete("/kept", -1));
             }
         }
     }

@@ -102,8 +102,9 @@ class ShadowIT {
             assertThrows(
                     KeeperException.NoAuthException.class, () -> reader.zk().getData("/secret", false, null));
             assertThrows(KeeperException.NotReadOnlyException.class, () -> create(reader, "/refused", ""));
-            assertThrows(KeeperException.NotReadOnlyException.class, () -> reader.zk()
-                    .create("/refused", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL));
+            assertThrows(
+                    KeeperException.NotReadOnlyException.class,
+                    () -> reader.zk().create("/refused", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL));
             Znodes.authenticate(reader.zk());
             assertEquals(0, reader.zk().getData("/secret", false, null).length);
         }

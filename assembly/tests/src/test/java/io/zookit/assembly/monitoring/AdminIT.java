@@ -102,8 +102,9 @@ class AdminIT {
             Semaphore reconnects = new Semaphore(0);
             for (Client client : List.of(first, second)) {
                 client.zk().create("/e", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
-                client.zk().register(event -> (event.getState() == KeeperState.SyncConnected ? reconnects : disconnects)
-                        .release());
+                client.zk()
+                        .register(event ->
+                                (event.getState() == KeeperState.SyncConnected ? reconnects : disconnects).release());
             }
             HttpRequest request = HttpRequest.newBuilder(
                             URI.create("http://127.0.0.1:" + port + "/commands/shed_connections"))

@@ -84,16 +84,15 @@ class ChartRolloutIT {
                 {'apiVersion': 'apps/v1', 'kind': 'StatefulSet', 'metadata': {'annotations': %s}, 'spec': {'replicas': %d}}
                 """.formatted(annotations, states.length));
         for (int ordinal = 0; ordinal < states.length; ordinal++) {
-            String fields =
-                    switch (states[ordinal]) {
-                        case "ready" -> conditions("True");
-                        case "unready" -> conditions("False");
-                        case "terminating" ->
-                            conditions("True") + ", 'metadata': {'deletionTimestamp': '2030-01-01T00:00:00Z'}";
-                        case "pending" -> "'status': {'phase': 'Pending'}";
-                        case "missing" -> "";
-                        default -> throw new IllegalArgumentException(states[ordinal]);
-                    };
+            String fields = switch (states[ordinal]) {
+                case "ready" -> conditions("True");
+                case "unready" -> conditions("False");
+                case "terminating" ->
+                    conditions("True") + ", 'metadata': {'deletionTimestamp': '2030-01-01T00:00:00Z'}";
+                case "pending" -> "'status': {'phase': 'Pending'}";
+                case "missing" -> "";
+                default -> throw new IllegalArgumentException(states[ordinal]);
+            };
             if (!fields.isEmpty()) {
                 api.put(
                         "/api/v1/namespaces/prod/pods/zookit-" + ordinal,

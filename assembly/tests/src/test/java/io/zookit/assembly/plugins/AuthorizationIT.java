@@ -168,12 +168,14 @@ class AuthorizationIT {
             ensemble.awaitAll();
             assertEquals(Member.Kind.APACHE, ensemble.awaitLeader().kind());
             try (Client client = ensemble.member(1).connect()) {
-                assertThrows(NoAuthException.class, () -> client.zk()
-                        .create("/a", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+                assertThrows(
+                        NoAuthException.class,
+                        () -> client.zk().create("/a", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
                 client.zk().addAuthInfo("digest", Client.bytes(ALICE));
                 client.zk().create("/a", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                assertThrows(NoAuthException.class, () -> client.zk()
-                        .multi(List.of(Op.delete("/a", -1), Op.setData("/", DATA, -1))));
+                assertThrows(
+                        NoAuthException.class,
+                        () -> client.zk().multi(List.of(Op.delete("/a", -1), Op.setData("/", DATA, -1))));
                 assertEquals("confidential", Client.text(client.zk().getData("/a", false, null)));
             }
         }

@@ -68,8 +68,9 @@ class PluginIT {
                 List<ACL> acl = alice.zk().getACL("/a", new Stat());
                 assertEquals("token", acl.get(0).getId().getScheme());
                 assertEquals("alice", acl.get(0).getId().getId());
-                assertThrows(KeeperException.NoAuthException.class, () -> stranger.zk()
-                        .getData("/a", false, null));
+                assertThrows(
+                        KeeperException.NoAuthException.class,
+                        () -> stranger.zk().getData("/a", false, null));
             }
         }
     }

@@ -348,9 +348,10 @@ final class MembershipProcedures {
         int id = choices.any(
                 plan.backedUp.stream().filter(plan.running.ids()::contains).toList());
         int from = choices.oneIn(2) ? id : choices.any(plan.backedUp);
-        whileStopped("restore the backup of " + from + " on " + id, id, deployment -> deployment
-                .host(id)
-                .restoreBackupOf(deployment.host(from)));
+        whileStopped(
+                "restore the backup of " + from + " on " + id,
+                id,
+                deployment -> deployment.host(id).restoreBackupOf(deployment.host(from)));
     }
 
     private void restoreAll() {
@@ -366,9 +367,10 @@ final class MembershipProcedures {
         Layout layout = plan.running;
         int id = choices.any(layout.ids());
         if (choices.oneIn(2)) {
-            whileStopped("wipe " + id + " with its myid", id, deployment -> deployment
-                    .host(id)
-                    .wipeWithId());
+            whileStopped(
+                    "wipe " + id + " with its myid",
+                    id,
+                    deployment -> deployment.host(id).wipeWithId());
         } else {
             whileStopped(
                     "give " + id + " lines without its own",

@@ -121,8 +121,9 @@ final class StepExecutor {
     }
 
     private void awaitService(List<Integer> ids) throws Exception {
-        deployment.awaitUnlessStuck(Running.PATIENCE, () -> ids.stream()
-                .allMatch(id -> deployment.host(id).member().serves()));
+        deployment.awaitUnlessStuck(
+                Running.PATIENCE,
+                () -> ids.stream().allMatch(id -> deployment.host(id).member().serves()));
     }
 
     private List<Integer> runningAt(List<String> clientAddresses) {

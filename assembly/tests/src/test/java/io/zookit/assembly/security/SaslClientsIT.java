@@ -131,8 +131,9 @@ class SaslClientsIT {
                 assertRefused(server, logins, Logins.prepared(stranger), "is from another realm");
 
                 try (Client plain = Client.connect(server.connectString())) {
-                    assertThrows(KeeperException.SessionClosedRequireAuthException.class, () -> plain.zk()
-                            .getData("/zookeeper", false, null));
+                    assertThrows(
+                            KeeperException.SessionClosedRequireAuthException.class,
+                            () -> plain.zk().getData("/zookeeper", false, null));
                 }
             }
         }

@@ -46,7 +46,7 @@ final class DecodableRecords implements SegmentReader {
     public boolean next() {
         for (boolean skipping = false; all.next(); skipping = true) {
             try {
-                var unused = all.record();
+                var _ = all.record();
                 return true;
             } catch (CorruptStorageException corrupt) {
                 throw corrupt;

@@ -130,12 +130,11 @@ final class SubtreeState implements StateSink {
 
     private PastZnode create(TxnHeader header, Txn.Create create) {
         long zxid = header.zxid();
-        long owner =
-                switch (create.type()) {
-                    case CREATE_CONTAINER -> EphemeralOwner.CONTAINER;
-                    case CREATE_TTL -> EphemeralOwner.ofTtl(create.ttlMillis());
-                    default -> create.ephemeral() ? header.sessionId() : EphemeralOwner.PERSISTENT;
-                };
+        long owner = switch (create.type()) {
+            case CREATE_CONTAINER -> EphemeralOwner.CONTAINER;
+            case CREATE_TTL -> EphemeralOwner.ofTtl(create.ttlMillis());
+            default -> create.ephemeral() ? header.sessionId() : EphemeralOwner.PERSISTENT;
+        };
         PastZnode parent = znodes.get(ZnodePath.parent(create.path()));
         if (parent != null) {
             int counter = create.parentCversion() == -1 ? parent.stat().cversion() + 1 : create.parentCversion();

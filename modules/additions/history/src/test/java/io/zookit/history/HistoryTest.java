@@ -677,8 +677,9 @@ final class HistoryTest {
         log.create("/app", "recreated");
         log.create("/app/job", "");
         log.delete("/app/job");
-        assertFails(HistoryException.Reason.NOT_FOUND, () -> log.history()
-                .lastDeletion("/app", null, History.PAUSE_MILLIS));
+        assertFails(
+                HistoryException.Reason.NOT_FOUND,
+                () -> log.history().lastDeletion("/app", null, History.PAUSE_MILLIS));
         Moment end = Moment.ofZxid(last + 1);
         DeletedSubtree deleted = log.history().lastDeletion("/app", end, History.PAUSE_MILLIS);
         Map<String, String> restored = Map.of(

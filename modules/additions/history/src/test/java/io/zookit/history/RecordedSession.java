@@ -50,10 +50,12 @@ final class RecordedSession implements ZnodeSession {
 
     @Override
     public Iterator<Reply<List<String>>> children(List<String> paths) {
-        return read(paths, path -> log.nodes().tailMap(path, false).keySet().stream()
-                .filter(each -> ZnodePath.parent(each).equals(path))
-                .map(ZnodePath::name)
-                .toList());
+        return read(
+                paths,
+                path -> log.nodes().tailMap(path, false).keySet().stream()
+                        .filter(each -> ZnodePath.parent(each).equals(path))
+                        .map(ZnodePath::name)
+                        .toList());
     }
 
     private <T> Iterator<Reply<T>> read(List<String> paths, Function<String, T> value) {

@@ -166,18 +166,22 @@ final class RunningMembers {
                 .flatMap(each -> membership(each).stream())
                 .flatMap(members -> Stream.ofNullable(members.servers().get(id)))
                 .toList();
-        return lines.stream().findFirst().map(own -> lines.stream()
-                .filter(line -> !line.quorumAddress().isWildcard())
+        return lines.stream()
                 .findFirst()
-                .orElse(own)
-                .withVote(own.voter()));
+                .map(own -> lines.stream()
+                        .filter(line -> !line.quorumAddress().isWildcard())
+                        .findFirst()
+                        .orElse(own)
+                        .withVote(own.voter()));
     }
 
     /** Returns a member's own line, if it names itself by another address than its peers use: the wildcard address, or one behind NAT. */
     Optional<ServerLine> privateLine(long id) {
-        return Optional.ofNullable(byId.get(id)).map(Member::report).flatMap(report -> report.config()
-                .map(own -> own.servers().get(id))
-                .filter(line -> line.quorumAddress().isWildcard() || report.has(Note.HOST_ALIAS)));
+        return Optional.ofNullable(byId.get(id))
+                .map(Member::report)
+                .flatMap(report -> report.config()
+                        .map(own -> own.servers().get(id))
+                        .filter(line -> line.quorumAddress().isWildcard() || report.has(Note.HOST_ALIAS)));
     }
 
     /** Returns those of some members that run at another address than an ensemble lists for their ids, so that they cannot use its lines. */
@@ -281,7 +285,7 @@ final class RunningMembers {
     /** Returns the members with data, the one with the highest zxid first. Intact voters precede others with the same zxid. */
     List<Long> withData() {
         return ids(server -> zxid(server) != 0).stream()
-                .sorted(Comparator.comparing((Long id) -> zxid(get(id)))
+                .sorted(Comparator.comparingLong((Long id) -> zxid(get(id)))
                         .reversed()
                         .thenComparing(this::isDamaged)
                         .thenComparing(id -> !isVoter(id)))
@@ -292,7 +296,7 @@ final class RunningMembers {
     List<Long> largestFirst(Collection<Long> ids) {
         return withData().stream()
                 .filter(ids::contains)
-                .sorted(Comparator.comparing((Long id) -> znodes(get(id))).reversed())
+                .sorted(Comparator.comparingLong((Long id) -> znodes(get(id))).reversed())
                 .toList();
     }
 

@@ -228,9 +228,10 @@ class BadStatesTest {
     private static Map<Long, Host> hostsById(EnsembleModel model) {
         Map<Long, Host> hosts = new HashMap<>();
         model.hosts.stream()
-                .sorted(Comparator.comparing((Host host) -> !host.running).thenComparing(host -> model.hosts(
-                                other -> other.running && other.lines.containsValue(host.name))
-                        .isEmpty()))
+                .sorted(Comparator.comparing((Host host) -> !host.running)
+                        .thenComparing(
+                                host -> model.hosts(other -> other.running && other.lines.containsValue(host.name))
+                                        .isEmpty()))
                 .forEach(host -> hosts.putIfAbsent(host.id, host));
         return hosts;
     }

@@ -336,9 +336,10 @@ class PlannerTest {
     void membersThatWithholdTheLinesOfAReconfigurationDoNotStartWithTheOldOnes(String version, String step) {
         reconfigEnabled = true;
         withheld = true;
-        Stream.of(1, 2, 3).forEach(id -> waiting(id, CONFLICT_WITHOUT_LEADER)
-                .set("member_ids", "1,2,3,version=" + version)
-                .set("zxid", id == 1 ? 5 : 0));
+        Stream.of(1, 2, 3)
+                .forEach(id -> waiting(id, CONFLICT_WITHOUT_LEADER)
+                        .set("member_ids", "1,2,3,version=" + version)
+                        .set("zxid", id == 1 ? 5 : 0));
         assertPlans("stop 23, move_data 23, " + step + "start 23; keeps 1");
     }
 

@@ -109,7 +109,7 @@ final class EarlierTree implements TreeReader {
                 if (version.zxid() < laterZxid) {
                     break;
                 }
-                index.computeIfAbsent(parent(version.path()), unused -> new HashMap<>())
+                index.computeIfAbsent(parent(version.path()), _ -> new HashMap<>())
                         .put(ZnodePath.name(version.path()), version);
             }
         }

@@ -44,7 +44,7 @@ final class SessionTxnWindow<T> {
     }
 
     void add(long sessionId, long zxid, T value, long valueBytes) {
-        Entries<T> entries = sessions.computeIfAbsent(sessionId, unused -> new Entries<>(knownAfter));
+        Entries<T> entries = sessions.computeIfAbsent(sessionId, _ -> new Entries<>(knownAfter));
         entries.queue.add(new Entry<>(zxid, value, valueBytes));
         entries.bytes += valueBytes;
         bytes += valueBytes;

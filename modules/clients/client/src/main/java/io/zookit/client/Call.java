@@ -157,11 +157,10 @@ final class Call<T> {
      * unknown.
      */
     Completion refused(ErrorCode code) {
-        boolean open =
-                switch (code) {
-                    case SYSTEM_ERROR, CONNECTION_LOSS, OPERATION_TIMEOUT, REQUEST_TIMEOUT -> !isRead();
-                    default -> false;
-                };
+        boolean open = switch (code) {
+            case SYSTEM_ERROR, CONNECTION_LOSS, OPERATION_TIMEOUT, REQUEST_TIMEOUT -> !isRead();
+            default -> false;
+        };
         return failed(code, open, ClientException.messageOf(code, path));
     }
 

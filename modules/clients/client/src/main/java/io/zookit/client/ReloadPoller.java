@@ -69,7 +69,7 @@ final class ReloadPoller {
     }
 
     private static <T> void then(CompletableFuture<T> request, Consumer<T> next, Consumer<Throwable> failed) {
-        var unused = request.whenComplete((value, failure) -> {
+        var _ = request.whenComplete((value, failure) -> {
             if (failure == null) {
                 next.accept(value);
             } else {

@@ -133,8 +133,9 @@ final class Claim {
 
     /** Reads the fencing token of a claim without a marker, which is empty if the znode belongs to another claim. */
     private CompletableFuture<Optional<Long>> ownToken() {
-        return client.stat(path, null).thenCompose(claim -> client.stat(item, null)
-                .thenApply(parent -> isOwn(claim, parent) ? Optional.of(claim.czxid()) : Optional.empty()));
+        return client.stat(path, null)
+                .thenCompose(claim -> client.stat(item, null)
+                        .thenApply(parent -> isOwn(claim, parent) ? Optional.of(claim.czxid()) : Optional.empty()));
     }
 
     /** Returns whether a claim znode belongs to this claim. The pzxid shows that the item's only child is still the znode that was read before. */

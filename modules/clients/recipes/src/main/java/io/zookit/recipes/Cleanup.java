@@ -37,7 +37,7 @@ final class Cleanup {
         List<Change> deletes = Stream.concat(unique.stream(), reused.stream())
                 .<Change>map(Change.Delete::new)
                 .toList();
-        var unused = retry(client, unique.get(0), () -> deleteTogether(client, deletes))
+        var _ = retry(client, unique.get(0), () -> deleteTogether(client, deletes))
                 .whenComplete((deleted, failure) -> {
                     if (deletes.size() > 1 && Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
                         // An operator may have deleted some of the znodes, which fails the multi. Delete the unique
@@ -58,8 +58,10 @@ final class Cleanup {
 
     /** Deletes the children whose names start with a unique prefix. */
     static void deleteByPrefix(Client client, String parent, String prefix) {
-        var unused = retry(client, ZnodePath.child(parent, prefix), () -> client.sync(parent)
-                        .thenCompose(synced -> client.children(parent, null)))
+        var _ = retry(
+                        client,
+                        ZnodePath.child(parent, prefix),
+                        () -> client.sync(parent).thenCompose(synced -> client.children(parent, null)))
                 .thenAccept(children -> {
                     List<String> paths = children.names().stream()
                             .filter(name -> name.startsWith(prefix))
@@ -74,7 +76,7 @@ final class Cleanup {
 
     /** Deletes a znode that the session owns and whose path other sessions reuse. A retry first checks that it is still the same znode. */
     static void deleteOwned(Client client, String path, long czxid) {
-        var unused = client.delete(path, Client.ANY_VERSION).whenComplete((deleted, failure) -> {
+        var _ = client.delete(path, Client.ANY_VERSION).whenComplete((deleted, failure) -> {
             if (failure != null && needsRetry(client, failure)) {
                 deleteIf(client, path, stat -> stat.czxid() == czxid);
             }
@@ -88,11 +90,14 @@ final class Cleanup {
 
     /** Like {@link #deleteIf(Client, String, Predicate)}, for a condition that sends its own read. Runs a task after the last attempt. */
     static void deleteIf(Client client, String path, Supplier<CompletableFuture<Boolean>> condition, Runnable ended) {
-        var unused = retry(client, path, () -> client.sync(path)
-                        .thenCompose(synced -> condition.get())
-                        .thenCompose(met -> met
-                                ? client.delete(path, Client.ANY_VERSION)
-                                : CompletableFuture.completedFuture(path)))
+        var _ = retry(
+                        client,
+                        path,
+                        () -> client.sync(path)
+                                .thenCompose(synced -> condition.get())
+                                .thenCompose(met -> met
+                                        ? client.delete(path, Client.ANY_VERSION)
+                                        : CompletableFuture.completedFuture(path)))
                 .whenComplete((deleted, failure) -> ended.run());
     }
 
@@ -125,7 +130,7 @@ final class Cleanup {
         }
 
         void send() {
-            var unused = request.get().whenComplete((value, failure) -> {
+            var _ = request.get().whenComplete((value, failure) -> {
                 if (failure == null) {
                     result.complete(value);
                 } else if (needsRetry(client, failure)) {

@@ -140,8 +140,9 @@ public final class Configuration implements AutoCloseable {
     /** Reads the latest value after the response to a write was lost. */
     private static Data readAfter(ClientException lost, Client client, Requests requests, String path) {
         try {
-            return requests.retry(() -> client.direct().sync(path).thenCompose(synced -> client.direct()
-                    .get(path, null)));
+            return requests.retry(() -> client.direct()
+                    .sync(path)
+                    .thenCompose(synced -> client.direct().get(path, null)));
         } catch (ClientException failure) {
             throw WriteAttempts.outcomeUnknown(lost, failure);
         }

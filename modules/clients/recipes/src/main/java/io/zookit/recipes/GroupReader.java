@@ -93,8 +93,11 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
     }
 
     private CompletableFuture<Void> setBestWatch(Consumer<WatchEvent> watcher) {
-        return RecursiveWatch.trySet(client, path, () -> client.watch(path, WatchMode.PERSISTENT, watcher)
-                        .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher)))
+        return RecursiveWatch.trySet(
+                        client,
+                        path,
+                        () -> client.watch(path, WatchMode.PERSISTENT, watcher)
+                                .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher)))
                 .thenCompose(isSet -> {
                     watch = isSet ? Watch.RECURSIVE : Watch.ONE_TIME;
                     return setWatch(watcher);

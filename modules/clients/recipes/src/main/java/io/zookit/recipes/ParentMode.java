@@ -47,10 +47,11 @@ final class ParentMode {
     /** Returns whether an ACL grants everything that another one grants. */
     private static boolean covers(List<Acl> acl, List<Acl> other) {
         return !other.isEmpty()
-                && other.stream().allMatch(needed -> acl.stream()
-                        .anyMatch(entry -> (needed.permissions() & ~entry.permissions()) == 0
-                                && (entry.id().equals(Id.ANYONE)
-                                        || user(entry.id()).equals(user(needed.id())))));
+                && other.stream()
+                        .allMatch(needed -> acl.stream()
+                                .anyMatch(entry -> (needed.permissions() & ~entry.permissions()) == 0
+                                        && (entry.id().equals(Id.ANYONE)
+                                                || user(entry.id()).equals(user(needed.id())))));
     }
 
     /** Omits the hash of a digest, which the server may hide. */

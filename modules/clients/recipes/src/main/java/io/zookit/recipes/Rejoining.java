@@ -33,7 +33,7 @@ final class Rejoining implements Consumer<WatchEvent> {
     }
 
     void start() {
-        var unused = client.get(path, this).whenComplete((data, failure) -> {
+        var _ = client.get(path, this).whenComplete((data, failure) -> {
             if (failure != null) {
                 repair();
             }

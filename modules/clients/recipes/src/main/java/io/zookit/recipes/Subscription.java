@@ -136,7 +136,7 @@ final class Subscription<T> implements AutoCloseable {
         CompletableFuture<T> value = client.state().isFinal()
                 ? client.sync(path).thenCompose(synced -> reader.read(watcher))
                 : reader.read(watcher);
-        var unused = value.whenComplete(this::onReadCompleted);
+        var _ = value.whenComplete(this::onReadCompleted);
     }
 
     private void onReadCompleted(T value, @Nullable Throwable failure) {

@@ -138,19 +138,15 @@ final class SubtreeReader {
         Consumer<WatchEvent> oneTime = isRecursive ? null : watcher;
         inFlight++;
         scansInFlight += isScan ? 1 : 0;
-        CompletableFuture<Void> applied =
-                switch (request.step()) {
-                    case WATCH ->
-                        RecursiveWatch.trySet(
-                                        client, root, () -> client.watch(root, WatchMode.PERSISTENT_RECURSIVE, watcher))
-                                .thenAccept(this::watchTried);
-                    case AWAIT_ROOT ->
-                        client.stat(root, watcher).thenRun(() -> queue.add(new Request(Step.READ, root)));
-                    case READ -> client.get(path, oneTime).thenAccept(data -> read(path, data, isScan));
-                    case LIST ->
-                        client.children(path, oneTime).thenAccept(found -> listed(path, found.names(), isScan));
-                };
-        var unused = applied.whenComplete((done, failure) -> {
+        CompletableFuture<Void> applied = switch (request.step()) {
+            case WATCH ->
+                RecursiveWatch.trySet(client, root, () -> client.watch(root, WatchMode.PERSISTENT_RECURSIVE, watcher))
+                        .thenAccept(this::watchTried);
+            case AWAIT_ROOT -> client.stat(root, watcher).thenRun(() -> queue.add(new Request(Step.READ, root)));
+            case READ -> client.get(path, oneTime).thenAccept(data -> read(path, data, isScan));
+            case LIST -> client.children(path, oneTime).thenAccept(found -> listed(path, found.names(), isScan));
+        };
+        var _ = applied.whenComplete((done, failure) -> {
             inFlight--;
             scansInFlight -= isScan ? 1 : 0;
             if (isStopped) {
@@ -264,7 +260,7 @@ final class SubtreeReader {
             client.unwatch(paths.next(), watcher);
         }
         if (paths.hasNext() && !client.state().isFinal()) {
-            var unused = client.stat(root, null).whenComplete((stat, failure) -> unwatchInBatches(paths));
+            var _ = client.stat(root, null).whenComplete((stat, failure) -> unwatchInBatches(paths));
         }
     }
 }

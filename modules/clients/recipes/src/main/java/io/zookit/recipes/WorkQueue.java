@@ -237,9 +237,10 @@ public final class WorkQueue {
 
         /** Watches the claims of other consumers. Returns false if one has already ended. */
         private boolean watchClaims() {
-            return search.claimedItems().stream().map(Claim::pathOf).allMatch(claim -> requests.ifExists(
-                            () -> session.get(claim, signal.watcher(claim)))
-                    .isPresent());
+            return search.claimedItems().stream()
+                    .map(Claim::pathOf)
+                    .allMatch(claim -> requests.ifExists(() -> session.get(claim, signal.watcher(claim)))
+                            .isPresent());
         }
 
         /** Returns false at the timeout, or throws the refusal if no other consumer is about to free capacity. */

@@ -166,8 +166,11 @@ class RecipeCostTest {
     @Test
     void lock() throws Throwable {
         List.of("lock-", "__rlock__", "__READ__").forEach(suffix -> populate("read-" + UUID_PREFIX + suffix));
-        assertCost("shared lock", 6, 2_500 + 190L * size, () -> Lock.shared(client, PATH)
-                .close());
+        assertCost(
+                "shared lock",
+                6,
+                2_500 + 190L * size,
+                () -> Lock.shared(client, PATH).close());
         assertCost(
                 "contended lock",
                 7,
@@ -189,8 +192,11 @@ class RecipeCostTest {
     void barrier() throws Throwable {
         populate("in-" + UUID_PREFIX);
         populate(i -> "out-in-%s%010d-%s".formatted(UUID_PREFIX, i, UUID_PREFIX));
-        assertCost("last to enter and leave", 13, 3_000 + 375L * size, () -> Barrier.enter(client, PATH, size + 1)
-                .leave());
+        assertCost(
+                "last to enter and leave",
+                13,
+                3_000 + 375L * size,
+                () -> Barrier.enter(client, PATH, size + 1).leave());
     }
 
     @Test

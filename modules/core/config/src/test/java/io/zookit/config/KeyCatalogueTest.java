@@ -35,13 +35,12 @@ class KeyCatalogueTest {
     void everyDefaultHasTheFormOfItsKey() {
         for (Key key : all()) {
             if (!key.defaultValue().isEmpty()) {
-                boolean wellFormed =
-                        switch (key.form().kind()) {
-                            case NUMBER -> ValueText.number(key.defaultValue()).isPresent();
-                            case SWITCH -> ValueText.flag(key.defaultValue()).isPresent();
-                            case DECIMAL -> Double.parseDouble(key.defaultValue()) >= 0;
-                            case TEXT -> true;
-                        };
+                boolean wellFormed = switch (key.form().kind()) {
+                    case NUMBER -> ValueText.number(key.defaultValue()).isPresent();
+                    case SWITCH -> ValueText.flag(key.defaultValue()).isPresent();
+                    case DECIMAL -> Double.parseDouble(key.defaultValue()) >= 0;
+                    case TEXT -> true;
+                };
                 assertTrue(wellFormed, key.name());
             }
         }

@@ -17,7 +17,7 @@ record ActiveData(Storage storage, CachedValues values, PositionRecorder positio
         CachedValues values = new CachedValues(
                 storage.values(), ignoredValues, onOrigin, onDeferred.andThen(failure -> failing.set(true)));
         // The state thread reads these values from the cache.
-        var unused = values.record().unsynced();
+        var _ = values.record().unsynced();
         var unusedMarker = values.record().forkMarker();
         return new ActiveData(storage, values, new PositionRecorder(values, failing));
     }

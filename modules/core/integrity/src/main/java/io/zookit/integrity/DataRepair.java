@@ -111,7 +111,7 @@ public final class DataRepair implements AutoCloseable {
     private boolean resumeRepair(Map<String, byte[]> kept) {
         LOG.warn("Resuming an interrupted repair of {}", files.location());
         try {
-            var unused = location.setAside(kept);
+            var _ = location.setAside(kept);
             files.open();
             if (IntegrityCheck.lastZxid(files) == 0) {
                 startEmpty(kept);
@@ -191,7 +191,7 @@ public final class DataRepair implements AutoCloseable {
         }
         restored.forEach(storage.values()::assume);
         try {
-            var unused = storage.values().rewriteDamaged();
+            var _ = storage.values().rewriteDamaged();
             if (options.isMember()) {
                 location.recordOrigin(values.origin());
             }

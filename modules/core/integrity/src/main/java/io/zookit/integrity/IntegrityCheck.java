@@ -59,14 +59,13 @@ public record IntegrityCheck(Storage storage, IntegrityOptions options) {
     }
 
     private Cost costOf(StoredValue value, MemberRecord values) {
-        boolean needed =
-                switch (value.neededBy()) {
-                    case MEMBER -> options.isMember();
-                    case MEMBER_WITHOUT_COPY ->
-                        options.isMember() && values.membership().isEmpty();
-                    case STANDALONE -> !options.isMember();
-                    case NONE -> false;
-                };
+        boolean needed = switch (value.neededBy()) {
+            case MEMBER -> options.isMember();
+            case MEMBER_WITHOUT_COPY ->
+                options.isMember() && values.membership().isEmpty();
+            case STANDALONE -> !options.isMember();
+            case NONE -> false;
+        };
         return needed ? Cost.STATE : Cost.NONE;
     }
 
@@ -116,7 +115,7 @@ public record IntegrityCheck(Storage storage, IntegrityOptions options) {
         StateReader reader = new StateReader(
                 storage, failure -> skipped.add(new Damage(Cost.NONE, String.valueOf(failure.getMessage()))));
         try {
-            var unused = reader.loadSnapshot(zxid -> {
+            var _ = reader.loadSnapshot(zxid -> {
                 storage.snapshots().read(zxid, SnapshotSink.discarding(progress));
                 reached.accept(zxid);
                 return zxid;

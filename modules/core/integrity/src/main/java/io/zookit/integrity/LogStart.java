@@ -88,13 +88,12 @@ final class LogStart {
 
     /** Returns the root if the transaction changes no znode. */
     private static String changedPath(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            return create.path();
-        } else if (txn instanceof Txn.Delete delete) {
-            return delete.path();
-        } else if (txn instanceof Txn.SetData set) {
-            return set.path();
-        }
-        return txn instanceof Txn.SetAcl set ? set.path() : ZnodePath.ROOT;
+        return switch (txn) {
+            case Txn.Create create -> create.path();
+            case Txn.Delete delete -> delete.path();
+            case Txn.SetData set -> set.path();
+            case Txn.SetAcl set -> set.path();
+            default -> ZnodePath.ROOT;
+        };
     }
 }

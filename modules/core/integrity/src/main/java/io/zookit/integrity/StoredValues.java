@@ -47,8 +47,9 @@ public final class StoredValues {
 
     /** Returns the values of a storage that need not be open, or none if the storage cannot read them in that state. */
     public static ValueStore withoutOpening(Storage storage) {
-        return storage.archive().flatMap(StorageArchive::values).orElseGet(() -> new EmptyStorage("", Map.of())
-                .values());
+        return storage.archive()
+                .flatMap(StorageArchive::values)
+                .orElseGet(() -> new EmptyStorage("", Map.of()).values());
     }
 
     /** Returns a value, or {@code null} if it is absent or corrupt. */

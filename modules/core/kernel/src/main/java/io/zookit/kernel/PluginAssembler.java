@@ -185,8 +185,9 @@ final class PluginAssembler {
         if (rejection.namesFile(myid) && errors.stream().anyMatch(error -> error.namesFile(myid))) {
             return true;
         }
-        return config.entries().stream().filter(rejection::isAbout).anyMatch(entry -> errors.stream()
-                .anyMatch(error -> error.isAbout(entry)));
+        return config.entries().stream()
+                .filter(rejection::isAbout)
+                .anyMatch(entry -> errors.stream().anyMatch(error -> error.isAbout(entry)));
     }
 
     private Map<DiscoveredPlugin, Object> createAll(Map<DiscoveredPlugin, List<Setting>> settings) {

@@ -497,9 +497,11 @@ public final class Plugins {
 
     private Optional<PluginPages> pagesOf(DiscoveredPlugin plugin, Supplier<Optional<PluginPages>> offered) {
         AtomicReference<@Nullable PluginPages> found = new AtomicReference<>();
-        calls().call(plugin, "pages", () -> IsolatedPages.of(
-                        plugin.name().toString(), ContextLoader.of(plugin.provider()), offered)
-                .ifPresent(found::set));
+        calls().call(
+                        plugin,
+                        "pages",
+                        () -> IsolatedPages.of(plugin.name().toString(), ContextLoader.of(plugin.provider()), offered)
+                                .ifPresent(found::set));
         return Optional.ofNullable(found.get());
     }
 

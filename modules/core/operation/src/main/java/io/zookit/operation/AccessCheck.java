@@ -172,14 +172,13 @@ public final class AccessCheck {
     }
 
     private String describeDenial(String plugin, AccessRequest request, List<Id> identities) {
-        String permission =
-                switch (request.permission()) {
-                    case Permissions.READ -> "READ";
-                    case Permissions.WRITE -> "WRITE";
-                    case Permissions.CREATE -> "CREATE";
-                    case Permissions.DELETE -> "DELETE";
-                    default -> "ADMIN";
-                };
+        String permission = switch (request.permission()) {
+            case Permissions.READ -> "READ";
+            case Permissions.WRITE -> "WRITE";
+            case Permissions.CREATE -> "CREATE";
+            case Permissions.DELETE -> "DELETE";
+            default -> "ADMIN";
+        };
         String users = String.join(",", new UserNames(access).of(identities));
         return "Access denied by authorization plugin " + plugin + ": " + permission + " on "
                 + Escapes.mask(request.path(), LOGGED_CHARACTERS_MAX) + " for "

@@ -31,7 +31,7 @@ public final class EventAccess {
         if (checks == null) {
             checks = new IdentityHashMap<>();
         }
-        return checks.computeIfAbsent(identities, unused -> new AccessCheck(access, listener))
+        return checks.computeIfAbsent(identities, _ -> new AccessCheck(access, listener))
                 .allows(path, acl, permission, identities);
     }
 

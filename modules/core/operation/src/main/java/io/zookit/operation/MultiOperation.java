@@ -246,11 +246,10 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
             MultiHeader.writeError(response, part.error());
             return;
         }
-        OpCode resultType =
-                switch (part.type()) {
-                    case CREATE2, CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE2;
-                    default -> part.type();
-                };
+        OpCode resultType = switch (part.type()) {
+            case CREATE2, CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE2;
+            default -> part.type();
+        };
         MultiHeader.result(resultType).write(response);
         WriteOperation<?> operation = partOperations.get(part.type());
         if (operation != null) {

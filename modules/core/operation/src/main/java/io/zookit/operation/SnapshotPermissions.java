@@ -46,15 +46,15 @@ public final class SnapshotPermissions {
      * @param snapshot the tree that is being restored
      */
     public boolean mayPropose(Txn txn, PendingTree pending, DataTree snapshot) {
-        if (txn instanceof Txn.Create create) {
-            return mayChange(ZnodePath.parent(create.path()), pending, snapshot);
-        } else if (txn instanceof Txn.Delete delete) {
-            return mayChange(ZnodePath.parent(delete.path()), pending, snapshot)
-                    && mayChange(delete.path(), pending, snapshot);
-        } else if (txn instanceof Txn.SetData set) {
-            return mayChange(set.path(), pending, snapshot);
-        }
-        return txn instanceof Txn.SetAcl set && mayChange(set.path(), pending, snapshot);
+        return switch (txn) {
+            case Txn.Create create -> mayChange(ZnodePath.parent(create.path()), pending, snapshot);
+            case Txn.Delete delete ->
+                mayChange(ZnodePath.parent(delete.path()), pending, snapshot)
+                        && mayChange(delete.path(), pending, snapshot);
+            case Txn.SetData set -> mayChange(set.path(), pending, snapshot);
+            case Txn.SetAcl set -> mayChange(set.path(), pending, snapshot);
+            default -> false;
+        };
     }
 
     private boolean mayChange(String path, PendingTree pending, DataTree snapshot) {

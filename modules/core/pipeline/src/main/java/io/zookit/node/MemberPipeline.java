@@ -294,38 +294,36 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
     /** Does what cannot wait, and queues the event for {@link #onEvent} if it concerns the state. */
     @Override
     public void handle(ReplicaEvent event) {
-        if (event instanceof Message) {
-            enqueue(event);
-            dispatch.announce(1);
-        } else if (event instanceof Proposed proposed) {
-            deferred++;
-            admit(proposed.zxid(), proposed.record());
-        } else if (event instanceof FencingEnabled) {
-            enqueue(event);
-        } else if (event instanceof RoleChanged change) {
-            changeRole(change);
-        } else if (event instanceof Truncated truncated) {
-            commit.truncated(truncated.lastKeptZxid());
-            schedule(event);
-        } else if (event instanceof ElectionStarted election) {
-            elections.started(election.reason());
-            scheduleForReadOnlyMode(event);
-        } else if (event instanceof SynchronizationStarted || event instanceof DataIncomplete) {
-            scheduleForReadOnlyMode(event);
-        } else if (event instanceof Waiting wait) {
-            waitReport.update(WaitReason.parse(wait.reason())
-                    .orElse(WaitReason.ELECTING)
-                    .with(wait.detail())
-                    .withLogDetail(wait.logDetail())
-                    .withJoinFailure(JoinFailure.parse(wait.cause())));
-        } else if (event instanceof RepairRefused refusal) {
-            node.parts.repair().leaderRejected(refusal.reason());
-        } else if (event instanceof ClientAddressChanged change) {
-            node.port.moveTo(change.address());
-        } else if (event instanceof Stopped stop) {
-            node.stateThread.fail("the consensus", new ConsensusStoppedException(stop.reason()));
-        } else {
-            schedule(event);
+        switch (event) {
+            case Message _ -> {
+                enqueue(event);
+                dispatch.announce(1);
+            }
+            case Proposed proposed -> {
+                deferred++;
+                admit(proposed.zxid(), proposed.record());
+            }
+            case FencingEnabled _ -> enqueue(event);
+            case RoleChanged change -> changeRole(change);
+            case Truncated truncated -> {
+                commit.truncated(truncated.lastKeptZxid());
+                schedule(event);
+            }
+            case ElectionStarted election -> {
+                elections.started(election.reason());
+                scheduleForReadOnlyMode(event);
+            }
+            case SynchronizationStarted _, DataIncomplete _ -> scheduleForReadOnlyMode(event);
+            case Waiting wait ->
+                waitReport.update(WaitReason.parse(wait.reason())
+                        .orElse(WaitReason.ELECTING)
+                        .with(wait.detail())
+                        .withLogDetail(wait.logDetail())
+                        .withJoinFailure(JoinFailure.parse(wait.cause())));
+            case RepairRefused refusal -> node.parts.repair().leaderRejected(refusal.reason());
+            case ClientAddressChanged change -> node.port.moveTo(change.address());
+            case Stopped stop -> node.stateThread.fail("the consensus", new ConsensusStoppedException(stop.reason()));
+            default -> schedule(event);
         }
     }
 
@@ -370,67 +368,61 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
 
     /** @param committedZxid the newest commit that preceded the event */
     private void onEvent(ReplicaEvent event, long committedZxid) {
-        if (event instanceof Forwarded forwarded) {
-            leader.requested(forwarded.learner(), forwarded.request());
-        } else if (event instanceof Proposed proposed) {
-            takenBytes.setRelease(takenBytes.get() + TASK_BYTES + proposed.record().length);
-            if (node.proposals.exceedMemory()) {
-                // The queue may not run empty during a long synchronization.
+        switch (event) {
+            case Forwarded forwarded -> leader.requested(forwarded.learner(), forwarded.request());
+            case Proposed proposed -> {
+                takenBytes.setRelease(takenBytes.get() + TASK_BYTES + proposed.record().length);
+                if (node.proposals.exceedMemory()) {
+                    // The queue may not run empty during a long synchronization.
+                    apply.applyUpTo(committedZxid);
+                }
+                forwarder.logged(proposed.zxid(), proposed.record());
+            }
+            case Synced _ -> {
                 apply.applyUpTo(committedZxid);
+                if (forwarder.synced()) {
+                    retention.firstSyncCompleted();
+                }
             }
-            forwarder.logged(proposed.zxid(), proposed.record());
-        } else if (event instanceof Synced) {
-            apply.applyUpTo(committedZxid);
-            if (forwarder.synced()) {
-                retention.firstSyncCompleted();
+            case Touched touched -> owners.touched(touched.sessions());
+            case RevalidationRequested check -> {
+                apply.applyUpTo(committedZxid);
+                leader.revalidate(check.learner(), check.sessionId(), check.timeoutMillis());
             }
-        } else if (event instanceof Touched touched) {
-            owners.touched(touched.sessions());
-        } else if (event instanceof RevalidationRequested check) {
-            apply.applyUpTo(committedZxid);
-            leader.revalidate(check.learner(), check.sessionId(), check.timeoutMillis());
-        } else if (event instanceof Revalidated result) {
-            apply.applyUpTo(committedZxid);
-            sessions.revalidated(result.sessionId(), result.valid());
-        } else if (event instanceof RequestReceived received) {
-            channel.requestReceived(received.learner(), received.request());
-        } else if (event instanceof ResponseReceived received) {
-            channel.responseReceived(received.response());
-        } else if (event instanceof FencingEnabled fencing) {
-            previousEpoch = OptionalLong.of(fencing.previousEpoch());
-            // A shadow sends no request to the leader.
-            channel.opened(sessions.isShadow() ? Set.of() : fencing.channelTypes());
-        } else if (event instanceof RoleChanged change && change.role() == Role.LOOKING) {
-            roles.end(committedZxid, commit.loggedZxid());
-            roleEnded = true;
-            roles.awaitLeader();
-        } else if (event instanceof RoleChanged change) {
-            beginRole(change.role(), change.epoch(), committedZxid);
-        } else if (event instanceof Reload) {
-            reloader.reload();
-        } else if (event instanceof Truncated truncated) {
-            reloader.truncated(truncated.lastKeptZxid());
-        } else if (event instanceof Replay replay) {
-            roles.replay(replay.zxid());
-        } else if (event instanceof SnapshotWanted wanted) {
-            long zxid = wanted.atLeastZxid();
-            wanted.fallback()
-                    .ifPresentOrElse(
-                            fallback -> node.snapshots.request(zxid, fallback), () -> node.snapshots.request(zxid));
-        } else if (event instanceof MembershipChanged change) {
-            configNode.changed(change.text());
-        } else if (event instanceof MembersReported reported) {
-            attributes.reported(reported.members());
-        } else if (event instanceof ElectionStarted) {
-            roles.electionStarted();
-        } else if (event instanceof SynchronizationStarted) {
-            roles.synchronizationStarted();
-        } else if (event instanceof DataIncomplete) {
-            roles.dataIncomplete();
-        } else if (event instanceof OutageShared outage) {
-            retention.outageShared(outage.shared());
-        } else {
-            throw new IllegalStateException("unhandled event: " + event);
+            case Revalidated result -> {
+                apply.applyUpTo(committedZxid);
+                sessions.revalidated(result.sessionId(), result.valid());
+            }
+            case RequestReceived received -> channel.requestReceived(received.learner(), received.request());
+            case ResponseReceived received -> channel.responseReceived(received.response());
+            case FencingEnabled fencing -> {
+                previousEpoch = OptionalLong.of(fencing.previousEpoch());
+                // A shadow sends no request to the leader.
+                channel.opened(sessions.isShadow() ? Set.of() : fencing.channelTypes());
+            }
+            case RoleChanged change
+            when change.role() == Role.LOOKING -> {
+                roles.end(committedZxid, commit.loggedZxid());
+                roleEnded = true;
+                roles.awaitLeader();
+            }
+            case RoleChanged change -> beginRole(change.role(), change.epoch(), committedZxid);
+            case Reload _ -> reloader.reload();
+            case Truncated truncated -> reloader.truncated(truncated.lastKeptZxid());
+            case Replay replay -> roles.replay(replay.zxid());
+            case SnapshotWanted wanted -> {
+                long zxid = wanted.atLeastZxid();
+                wanted.fallback()
+                        .ifPresentOrElse(
+                                fallback -> node.snapshots.request(zxid, fallback), () -> node.snapshots.request(zxid));
+            }
+            case MembershipChanged change -> configNode.changed(change.text());
+            case MembersReported reported -> attributes.reported(reported.members());
+            case ElectionStarted _ -> roles.electionStarted();
+            case SynchronizationStarted _ -> roles.synchronizationStarted();
+            case DataIncomplete _ -> roles.dataIncomplete();
+            case OutageShared outage -> retention.outageShared(outage.shared());
+            default -> throw new IllegalStateException("unhandled event: " + event);
         }
     }
 
@@ -555,7 +547,7 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
     @Override
     public void setDataAside() {
         try {
-            var unused = node.parts.repair().setAside();
+            var _ = node.parts.repair().setAside();
         } catch (StorageException failure) {
             if (!node.parts.repair().state().awaitsRepair()) {
                 throw failure;

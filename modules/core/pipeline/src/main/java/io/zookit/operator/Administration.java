@@ -184,7 +184,7 @@ public final class Administration implements StateAccess, AutoCloseable {
             // The old file of a busy server ends after the first snapshot, so only a second one covers all of it.
             // That one may need the space of the older files.
             snapshots.purge(1);
-            var unused = releaseLog(takeSnapshot(true).zxid());
+            var _ = releaseLog(takeSnapshot(true).zxid());
         }
         return zxid;
     }
@@ -218,7 +218,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         SnapshotStore store = facts.parts().storage().snapshots();
         diskSpace.measure();
         SnapshotAt before = facts.lastSnapshot();
-        var unused = inspection.callOnStateThread(() -> requestSnapshot(zxid, toReclaim));
+        var _ = inspection.callOnStateThread(() -> requestSnapshot(zxid, toReclaim));
         boolean isIdle = false;
         while (!isIdle) {
             Inspection.pause();

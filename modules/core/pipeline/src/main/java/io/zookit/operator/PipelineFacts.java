@@ -255,9 +255,8 @@ public record PipelineFacts(
     private Map<Long, List<Long>> byExpiry(SessionTable<ClientConnection> sessions) {
         Map<Long, List<Long>> byExpiry = new TreeMap<>();
         long offset = server.clock().wallMillis() - server.clock().monotonicMillis();
-        sessions.forEach(
-                session -> byExpiry.computeIfAbsent(deadlineMillis(session) + offset, unused -> new ArrayList<>())
-                        .add(session.id()));
+        sessions.forEach(session -> byExpiry.computeIfAbsent(deadlineMillis(session) + offset, _ -> new ArrayList<>())
+                .add(session.id()));
         return byExpiry;
     }
 
@@ -277,7 +276,7 @@ public record PipelineFacts(
             long deadlineMillis = session == null
                     ? connection.acceptedMillis() + options.handshakeTimeoutMillis()
                     : deadlineMillis(session);
-            byExpiry.computeIfAbsent(deadlineMillis + offset, unused -> new ArrayList<>())
+            byExpiry.computeIfAbsent(deadlineMillis + offset, _ -> new ArrayList<>())
                     .add(connectionFacts(connection));
         }
         return byExpiry;
@@ -340,8 +339,9 @@ public record PipelineFacts(
 
     @Override
     public Stream<PathWatches> watchesByPath() {
-        return state().watches().paths().stream().map(this::watchesOf).filter(watches -> !watches.sessionIds()
-                .isEmpty());
+        return state().watches().paths().stream()
+                .map(this::watchesOf)
+                .filter(watches -> !watches.sessionIds().isEmpty());
     }
 
     private PathWatches watchesOf(String path) {

@@ -78,7 +78,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
     private static void inspect(DataDirectory directory, Plugins plugins, List<Problem> problems) {
         List<String> warnings = directory.check(plugins.loaded(), true, DataDirectoryException::new);
         // The archive needs no lock, but needs the keys of the codecs.
-        var unused = plugins.storage().archive();
+        var _ = plugins.storage().archive();
         Stream.concat(warnings.stream(), directory.purgeWarning().stream())
                 .forEach(text -> problems.add(Problem.warning(text + ".")));
         SessionSecret.rollbackNote(directory.config(), plugins.storage())

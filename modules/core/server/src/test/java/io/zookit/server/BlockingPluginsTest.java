@@ -207,8 +207,8 @@ class BlockingPluginsTest {
         }
 
         private <T> T slowed(Class<T> type, T delegate) {
-            return type.cast(
-                    Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            return type.cast(Proxy.newProxyInstance(
+                    type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                         if (method.getName().equals("append")) {
                             hasAppended = true;
                         } else if (hasAppended) {

@@ -230,9 +230,9 @@ class DurabilityTest {
     void directoryWithOnlyApacheDataIsRejectedByAnotherStorage() throws IOException {
         Path apacheData = Files.createDirectories(directory.resolve("version-2"));
         Files.writeString(apacheData.resolve("log.1"), "ZKLG", StandardCharsets.US_ASCII);
-        DataDirectoryException refusal =
-                assertThrows(DataDirectoryException.class, () -> start("plugin.storage", "mapdb")
-                        .close());
+        DataDirectoryException refusal = assertThrows(
+                DataDirectoryException.class,
+                () -> start("plugin.storage", "mapdb").close());
         assertTrue(refusal.getMessage().contains(apacheData.toAbsolutePath().toString()), refusal.getMessage());
     }
 

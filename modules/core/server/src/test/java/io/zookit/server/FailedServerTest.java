@@ -50,9 +50,9 @@ class FailedServerTest {
     @Test
     void failureDuringStartupIsReportedWithItsCause() {
         broken.set(new IllegalStateException("no deadline"));
-        ServerFailedException thrown =
-                assertThrows(ServerFailedException.class, () -> start("plugin.session", "breaking")
-                        .awaitStop());
+        ServerFailedException thrown = assertThrows(
+                ServerFailedException.class,
+                () -> start("plugin.session", "breaking").awaitStop());
         assertSame(broken.get(), thrown.getCause());
     }
 

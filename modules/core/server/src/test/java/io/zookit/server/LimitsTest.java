@@ -399,8 +399,9 @@ class LimitsTest {
             {"enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,kerberus"},
             {"enforce.auth.enabled", "true"}
         }) {
-            assertThrows(StartException.class, () -> TestServer.start(directory, lines)
-                    .close());
+            assertThrows(
+                    StartException.class,
+                    () -> TestServer.start(directory, lines).close());
         }
     }
 

@@ -61,8 +61,9 @@ class StartupCheckTest {
         List<String> errors = errors(config);
         assertTrue(errors.size() == 1 && errors.get(0).contains(cause), errors::toString);
         assertFalse(Files.exists(directory.resolve("data")), "the check creates nothing");
-        RuntimeException refused = assertThrows(RuntimeException.class, () -> ZookitServer.start(config, plugins)
-                .close());
+        RuntimeException refused = assertThrows(
+                RuntimeException.class,
+                () -> ZookitServer.start(config, plugins).close());
         assertTrue(String.valueOf(refused.getMessage()).contains(cause), refused::toString);
     }
 

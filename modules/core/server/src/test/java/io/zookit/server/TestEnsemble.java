@@ -80,9 +80,11 @@ final class TestEnsemble implements AutoCloseable {
 
     /** Waits until one of the running servers leads, and all of them serve. Followers keep their role briefly after their leader stops. */
     void awaitServing() {
-        await("no leader was elected", () -> IntStream.range(0, servers.size())
-                .anyMatch(place ->
-                        servers.get(place) != null && sendCommand(place, "srvr").contains("Mode: leader")));
+        await(
+                "no leader was elected",
+                () -> IntStream.range(0, servers.size())
+                        .anyMatch(place -> servers.get(place) != null
+                                && sendCommand(place, "srvr").contains("Mode: leader")));
         for (int place = 0; place < servers.size(); place++) {
             if (servers.get(place) != null) {
                 awaitAnswer(place, "srvr", "Mode: ");

@@ -89,9 +89,10 @@ final class HistoryStart {
     }
 
     private Optional<StorageArchive.SegmentReader> openInArchive(long zxid) {
-        return storage.archive().flatMap(archive -> archive.segments().stream()
-                .filter(file -> file.firstZxid() >= zxid)
-                .findFirst()
-                .flatMap(archive::read));
+        return storage.archive()
+                .flatMap(archive -> archive.segments().stream()
+                        .filter(file -> file.firstZxid() >= zxid)
+                        .findFirst()
+                        .flatMap(archive::read));
     }
 }

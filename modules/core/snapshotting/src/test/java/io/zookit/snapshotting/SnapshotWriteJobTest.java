@@ -53,8 +53,8 @@ class SnapshotWriteJobTest {
 
     /** Returns a stub that records every call in {@link #calls}, and implements only the named methods. */
     private <T> T stub(Class<T> type, Map<String, Supplier<Object>> resultsByMethod) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     calls.add(method.getName());
                     return resultsByMethod
                             .getOrDefault(method.getName(), () -> null)

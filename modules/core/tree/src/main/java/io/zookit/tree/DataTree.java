@@ -308,27 +308,23 @@ public final class DataTree implements TreeReader {
     }
 
     private Outcome applySingle(TxnHeader header, Txn txn, TreeListener listener, ProposedChanges proposed) {
-        if (txn instanceof Txn.SetData set) {
-            return setData(header, set, listener, proposed.advanceTo(header.zxid(), set.path()));
-        } else if (txn instanceof Txn.Create create) {
-            return create(header, create, listener, proposed.advanceTo(header.zxid(), create.path()));
-        } else if (txn instanceof Txn.Delete delete) {
-            ErrorCode error = delete(header, delete.path(), listener);
-            return error == ErrorCode.OK
-                    ? Outcome.done(delete, delete.path(), null)
-                    : Outcome.failed(delete, delete.path(), error);
-        } else if (txn instanceof Txn.SetAcl setAcl) {
-            return setAcl(header, setAcl);
-        } else if (txn instanceof Txn.Check check) {
-            return Outcome.done(check, check.path(), null);
-        } else if (txn instanceof Txn.CloseSession close) {
-            return closeSession(header, close, listener);
-        } else if (txn instanceof Txn.Rejected rejected) {
-            return Outcome.rejected(rejected);
-        } else if (txn instanceof Txn.CreateSession) {
-            return Outcome.withoutZnode(txn);
-        }
-        throw new IllegalStateException("a multi inside a multi");
+        return switch (txn) {
+            case Txn.SetData set -> setData(header, set, listener, proposed.advanceTo(header.zxid(), set.path()));
+            case Txn.Create create ->
+                create(header, create, listener, proposed.advanceTo(header.zxid(), create.path()));
+            case Txn.Delete delete -> {
+                ErrorCode error = delete(header, delete.path(), listener);
+                yield error == ErrorCode.OK
+                        ? Outcome.done(delete, delete.path(), null)
+                        : Outcome.failed(delete, delete.path(), error);
+            }
+            case Txn.SetAcl setAcl -> setAcl(header, setAcl);
+            case Txn.Check check -> Outcome.done(check, check.path(), null);
+            case Txn.CloseSession close -> closeSession(header, close, listener);
+            case Txn.Rejected rejected -> Outcome.rejected(rejected);
+            case Txn.CreateSession _ -> Outcome.withoutZnode(txn);
+            default -> throw new IllegalStateException("a multi inside a multi");
+        };
     }
 
     private Outcome create(

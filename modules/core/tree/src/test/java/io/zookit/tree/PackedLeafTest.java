@@ -181,7 +181,7 @@ class PackedLeafTest extends DataTreeFixture {
         "a, 1, 0, -1, false",
         "é, 1, 0, 0, false"
     })
-    /** The first row has the largest name, data and time that a packed record holds. Each other row violates one limit. */
+    // The first row has the largest name, data and time that a packed record holds. Each other row violates one limit.
     void aZnodeBeyondTheLimitsOfARecordIsAnObject(
             String letter, int nameLength, int dataBytes, long time, boolean packed) {
         String path = "/" + letter.repeat(nameLength);

@@ -53,16 +53,15 @@ final class TwoTableModel {
     }
 
     boolean remove(String path, String watcher, WatcherType type) {
-        boolean removed =
-                switch (type) {
-                    case CHILDREN -> modes(child, path, watcher).remove(Mode.STANDARD);
-                    case DATA -> modes(data, path, watcher).remove(Mode.STANDARD);
-                    case ANY -> clear(path, watcher);
-                    case PERSISTENT ->
-                        modes(child, path, watcher).remove(Mode.PERSISTENT)
-                                | modes(data, path, watcher).remove(Mode.PERSISTENT);
-                    case PERSISTENT_RECURSIVE -> modes(data, path, watcher).remove(Mode.RECURSIVE);
-                };
+        boolean removed = switch (type) {
+            case CHILDREN -> modes(child, path, watcher).remove(Mode.STANDARD);
+            case DATA -> modes(data, path, watcher).remove(Mode.STANDARD);
+            case ANY -> clear(path, watcher);
+            case PERSISTENT ->
+                modes(child, path, watcher).remove(Mode.PERSISTENT)
+                        | modes(data, path, watcher).remove(Mode.PERSISTENT);
+            case PERSISTENT_RECURSIVE -> modes(data, path, watcher).remove(Mode.RECURSIVE);
+        };
         tidy();
         return removed;
     }

@@ -52,12 +52,11 @@ final class GivenAddresses {
     Observation atOwnAddress(Observation observation, EnsembleConfig config) {
         Endpoint given = Objects.requireNonNull(observation.address());
         ServerLine member = observation.id() == null ? null : config.servers().get(observation.id());
-        boolean keep =
-                switch (policy) {
-                    case PREFER_OWN -> false;
-                    case PREFER_GIVEN -> observation.responded() && !isShared(given);
-                    case KEEP_GIVEN -> true;
-                };
+        boolean keep = switch (policy) {
+            case PREFER_OWN -> false;
+            case PREFER_GIVEN -> observation.responded() && !isShared(given);
+            case KEEP_GIVEN -> true;
+        };
         if (member == null || keep) {
             return observation;
         }

@@ -43,7 +43,7 @@ public final class LoadQueries {
             seconds = Math.max(seconds, (long) own.number("seconds"));
             own.map().forEach((name, value) -> {
                 if (value instanceof List<?>) {
-                    Map<String, Double> ranking = rankings.computeIfAbsent(name, unused -> new TreeMap<>());
+                    Map<String, Double> ranking = rankings.computeIfAbsent(name, _ -> new TreeMap<>());
                     own.rows(name)
                             .forEach(row -> ranking.merge(
                                     row.text("name"),

@@ -38,12 +38,11 @@ record Observation(
 
     /** Returns the observation of a member whose probe has failed. */
     static Observation failed(@Nullable Endpoint address, ProbeException failure) {
-        MemberState state =
-                switch (failure.kind()) {
-                    case REFUSED -> MemberState.DOWN;
-                    case NO_CONNECTION, NO_RESPONSE -> MemberState.UNREACHABLE;
-                    case REJECTED -> MemberState.UNKNOWN;
-                };
+        MemberState state = switch (failure.kind()) {
+            case REFUSED -> MemberState.DOWN;
+            case NO_CONNECTION, NO_RESPONSE -> MemberState.UNREACHABLE;
+            case REJECTED -> MemberState.UNKNOWN;
+        };
         return failed(address, state, String.valueOf(failure.getMessage())).withFault(failure.certificateFault());
     }
 

@@ -36,8 +36,10 @@ public final class SessionQueries {
     public Fields list(String filter, int rowsMax) throws InterruptedException {
         SessionFilter selection = new SessionFilter(filter);
         MemberRound round = new MemberRound(channel);
-        Map<Long, Fields> sessions = collect(round, rowsMax + 1L, row -> Stream.of(SESSION, "user", "address")
-                .anyMatch(name -> selection.test(row.text(name))));
+        Map<Long, Fields> sessions = collect(
+                round,
+                rowsMax + 1L,
+                row -> Stream.of(SESSION, "user", "address").anyMatch(name -> selection.test(row.text(name))));
         return round.complete(new Fields()
                 .putRows(SESSIONS, sessions.values().stream().limit(rowsMax).toList())
                 .put("truncated", sessions.size() > rowsMax));

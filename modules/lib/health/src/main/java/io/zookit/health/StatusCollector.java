@@ -167,10 +167,10 @@ public final class StatusCollector {
             assignIds(members, all);
             Set<Endpoint> taken = new HashSet<>();
             all.forEach(seen -> Optional.ofNullable(seen.address()).ifPresent(taken::add));
-            all.addAll(
-                    tasks.map(missing(members, all), member -> discover(member, usualPort, taken), member -> timedOut(
-                                    book.find(member).orElse(null))
-                            .withId(member.id())));
+            all.addAll(tasks.map(
+                    missing(members, all),
+                    member -> discover(member, usualPort, taken),
+                    member -> timedOut(book.find(member).orElse(null)).withId(member.id())));
         }
     }
 

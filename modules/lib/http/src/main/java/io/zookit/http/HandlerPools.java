@@ -51,12 +51,11 @@ final class HandlerPools {
 
     /** Runs or queues the task of a request. Returns false if the queue is full or no thread can be started. */
     boolean submit(String path, Runnable task) {
-        ThreadPoolExecutor pool =
-                switch (path) {
-                    case HealthPages.LIVENESS -> liveness;
-                    case HealthPages.READINESS -> readiness;
-                    default -> isBulk.test(path) ? bulk : general;
-                };
+        ThreadPoolExecutor pool = switch (path) {
+            case HealthPages.LIVENESS -> liveness;
+            case HealthPages.READINESS -> readiness;
+            default -> isBulk.test(path) ? bulk : general;
+        };
         try {
             pool.execute(task);
             return true;

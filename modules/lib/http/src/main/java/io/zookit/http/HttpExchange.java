@@ -16,6 +16,7 @@ import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tls.ServerTls;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +182,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     private void finish(ChannelFuture lastWrite) {
         state.set(State.FLUSHING);
         deadline.set(TRANSFER_MILLIS);
-        ChannelFuture unused = lastWrite.addListener(written -> {
+        ChannelFuture _ = lastWrite.addListener(written -> {
             SslHandler tls = channel.pipeline().get(SslHandler.class);
             if (!written.isSuccess()) {
                 close();
@@ -200,7 +201,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         }
         state.set(State.LINGERING);
         deadline.set(LINGER_MILLIS);
-        ChannelFuture unused = channel.shutdownOutput();
+        var _ = channel.shutdownOutput();
         channel.config().setAutoRead(true);
     }
 
@@ -215,7 +216,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Returns whether the connection only waits for its client, and may be evicted for a new one. */
     boolean isIdle() {
-        return switch (state.get()) {
+        return switch (Objects.requireNonNull(state.get())) {
             case QUEUED, HANDLING -> false;
             case READING_HEADERS, FLUSHING, LINGERING ->
                 clock.monotonicMillis() - acceptedMillis >= EVICTION_GRACE_MILLIS;
@@ -264,6 +265,6 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     /** Closes the socket at once. Closing through the TLS handler would wait for a client that does not read. */
     void close() {
         ChannelHandlerContext first = channel.pipeline().firstContext();
-        ChannelFuture unused = first == null ? channel.close() : first.close();
+        var _ = first == null ? channel.close() : first.close();
     }
 }

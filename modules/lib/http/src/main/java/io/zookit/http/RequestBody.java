@@ -2,7 +2,6 @@ package io.zookit.http;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -77,7 +76,7 @@ final class RequestBody extends InputStream {
         }
         if (continueExpected) {
             continueExpected = false;
-            ChannelFuture unused = channel.writeAndFlush(
+            var _ = channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
         awaitContent();

@@ -44,7 +44,7 @@ final class ResponseWriter extends OutputStream {
      */
     ChannelFuture stream(HttpAnswer answer, boolean headersOnly) throws IOException {
         // If this write fails, so do the following ones.
-        ChannelFuture unused = channel.write(head(answer));
+        var _ = channel.write(head(answer));
         if (!headersOnly) {
             answer.body().writeTo(this);
         }
@@ -60,15 +60,16 @@ final class ResponseWriter extends OutputStream {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        ChannelFuture unused = channel.write(head(answer));
+        var _ = channel.write(head(answer));
         return channel.writeAndFlush(new DefaultLastHttpContent(part));
     }
 
     private HttpResponse head(HttpAnswer answer) {
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
         head.headers().set("Date", DateFormatter.format(Date.from(Instant.ofEpochMilli(clock.wallMillis()))));
-        answer.headers().forEach((name, value) -> head.headers()
-                .set(name, value.replaceAll("\\p{Cntrl}", " ").strip()));
+        answer.headers()
+                .forEach((name, value) -> head.headers()
+                        .set(name, value.replaceAll("\\p{Cntrl}", " ").strip()));
         head.headers()
                 .set("Content-Length", answer.body().length())
                 .set("Cache-Control", "no-store")

@@ -36,7 +36,7 @@ final class TlsDetector extends ByteToMessageDecoder {
         SslHandler tls = new SslHandler(policy.startHandshake(client), handshakeTasks);
         // The request deadline covers the handshake.
         tls.setHandshakeTimeoutMillis(0);
-        var unused = tls.handshakeFuture().addListener(done -> policy.handshakeEnded(client, done.cause()));
+        var _ = tls.handshakeFuture().addListener(done -> policy.handshakeEnded(client, done.cause()));
         context.pipeline().replace(this, null, tls);
     }
 }

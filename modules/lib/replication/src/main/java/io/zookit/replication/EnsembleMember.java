@@ -321,35 +321,36 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
 
         void onEvent(ConsensusEvent event) {
-            if (event instanceof ConsensusEvent.Forward forward) {
-                ForwardedRequest request = forward.request();
-                node.request(new QuorumMessage.Request(
-                        request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
-            } else if (event instanceof ConsensusEvent.Revalidate check) {
-                node.request(new QuorumMessage.Revalidate(check.sessionId(), check.timeoutMillis()));
-            } else if (event instanceof ConsensusEvent.Touch touch) {
-                node.touched(touch.sessionId(), touch.timeoutMillis());
-            } else if (event instanceof ConsensusEvent.SendRequest send) {
-                node.request(new QuorumMessage.ChannelRequest(
-                        send.request().type(), send.request().body()));
-            } else if (event instanceof ConsensusEvent.Sync sync) {
-                node.respond(linkOf(sync.learner()), new QuorumMessage.Sync());
-            } else if (event instanceof ConsensusEvent.RevalidationResult result) {
-                node.respond(
-                        linkOf(result.learner()), new QuorumMessage.Revalidated(result.sessionId(), result.valid()));
-            } else if (event instanceof ConsensusEvent.SendResponse send) {
-                ChannelMessage response = send.response();
-                node.respond(
-                        linkOf(send.learner()), new QuorumMessage.ChannelResponse(response.type(), response.body()));
-            } else if (event instanceof ConsensusEvent.StateReloaded) {
-                bridge.stateReloaded();
-            } else if (event instanceof ConsensusEvent.SnapshotTaken) {
-                transfer.snapshotTaken();
-                members.snapshotTaken();
-            } else if (event instanceof ConsensusEvent.DataDiverged) {
-                node.dataDiverged();
-            } else {
-                throw new IllegalStateException("unhandled event: " + event);
+            switch (event) {
+                case ConsensusEvent.Forward forward -> {
+                    ForwardedRequest request = forward.request();
+                    node.request(new QuorumMessage.Request(
+                            request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
+                }
+                case ConsensusEvent.Revalidate check ->
+                    node.request(new QuorumMessage.Revalidate(check.sessionId(), check.timeoutMillis()));
+                case ConsensusEvent.Touch touch -> node.touched(touch.sessionId(), touch.timeoutMillis());
+                case ConsensusEvent.SendRequest send ->
+                    node.request(new QuorumMessage.ChannelRequest(
+                            send.request().type(), send.request().body()));
+                case ConsensusEvent.Sync sync -> node.respond(linkOf(sync.learner()), new QuorumMessage.Sync());
+                case ConsensusEvent.RevalidationResult result ->
+                    node.respond(
+                            linkOf(result.learner()),
+                            new QuorumMessage.Revalidated(result.sessionId(), result.valid()));
+                case ConsensusEvent.SendResponse send -> {
+                    ChannelMessage response = send.response();
+                    node.respond(
+                            linkOf(send.learner()),
+                            new QuorumMessage.ChannelResponse(response.type(), response.body()));
+                }
+                case ConsensusEvent.StateReloaded _ -> bridge.stateReloaded();
+                case ConsensusEvent.SnapshotTaken _ -> {
+                    transfer.snapshotTaken();
+                    members.snapshotTaken();
+                }
+                case ConsensusEvent.DataDiverged _ -> node.dataDiverged();
+                default -> throw new IllegalStateException("unhandled event: " + event);
             }
         }
 
@@ -464,13 +465,12 @@ public final class EnsembleMember implements EnsembleConsensus {
 
         @Override
         public void roleChanged(PeerState state, long epoch, long leader) {
-            Role role =
-                    switch (state) {
-                        case LOOKING -> Role.LOOKING;
-                        case FOLLOWING -> Role.FOLLOWING;
-                        case LEADING -> Role.LEADING;
-                        case OBSERVING -> Role.OBSERVING;
-                    };
+            Role role = switch (state) {
+                case LOOKING -> Role.LOOKING;
+                case FOLLOWING -> Role.FOLLOWING;
+                case LEADING -> Role.LEADING;
+                case OBSERVING -> Role.OBSERVING;
+            };
             mode = switch (role) {
                 case LOOKING -> "looking";
                 case FOLLOWING -> "follower";
@@ -491,29 +491,33 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
 
         private static ReplicaEvent eventOf(long link, QuorumMessage message) {
-            if (message instanceof QuorumMessage.Request request) {
-                return new ReplicaEvent.Forwarded(
-                        link,
-                        new ForwardedRequest(
-                                request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
-            } else if (message instanceof QuorumMessage.Sync) {
-                return new ReplicaEvent.Synced();
-            } else if (message instanceof QuorumMessage.ChannelRequest request) {
-                return new ReplicaEvent.RequestReceived(link, new ChannelMessage(request.type(), request.body()));
-            } else if (message instanceof QuorumMessage.ChannelResponse response) {
-                return new ReplicaEvent.ResponseReceived(new ChannelMessage(response.type(), response.body()));
-            } else if (message instanceof QuorumMessage.Pong pong) {
-                return new ReplicaEvent.Touched(pong.sessions().stream()
-                        .map(each -> new TouchedSession(each.sessionId(), each.timeoutMillis()))
-                        .toList());
-            } else if (message instanceof QuorumMessage.Revalidate request) {
-                return new ReplicaEvent.RevalidationRequested(link, request.sessionId(), request.timeoutMillis());
-            } else if (message instanceof QuorumMessage.Revalidated response) {
-                return new ReplicaEvent.Revalidated(response.sessionId(), response.valid());
-            } else if (message instanceof QuorumMessage.SessionFencing fencing) {
-                return new ReplicaEvent.FencingEnabled(fencing.previousEpoch(), Set.copyOf(fencing.channelTypes()));
-            }
-            throw new IllegalStateException("not a message for the replica: " + message);
+            return switch (message) {
+                case QuorumMessage.Request request ->
+                    new ReplicaEvent.Forwarded(
+                            link,
+                            new ForwardedRequest(
+                                    request.sessionId(),
+                                    request.cxid(),
+                                    request.opCode(),
+                                    request.body(),
+                                    request.ids()));
+                case QuorumMessage.Sync _ -> new ReplicaEvent.Synced();
+                case QuorumMessage.ChannelRequest request ->
+                    new ReplicaEvent.RequestReceived(link, new ChannelMessage(request.type(), request.body()));
+                case QuorumMessage.ChannelResponse response ->
+                    new ReplicaEvent.ResponseReceived(new ChannelMessage(response.type(), response.body()));
+                case QuorumMessage.Pong pong ->
+                    new ReplicaEvent.Touched(pong.sessions().stream()
+                            .map(each -> new TouchedSession(each.sessionId(), each.timeoutMillis()))
+                            .toList());
+                case QuorumMessage.Revalidate request ->
+                    new ReplicaEvent.RevalidationRequested(link, request.sessionId(), request.timeoutMillis());
+                case QuorumMessage.Revalidated response ->
+                    new ReplicaEvent.Revalidated(response.sessionId(), response.valid());
+                case QuorumMessage.SessionFencing fencing ->
+                    new ReplicaEvent.FencingEnabled(fencing.previousEpoch(), Set.copyOf(fencing.channelTypes()));
+                default -> throw new IllegalStateException("not a message for the replica: " + message);
+            };
         }
 
         @Override

@@ -29,7 +29,7 @@ record SessionRuns(Storage storage, MemberRecordStore values) {
         long kept = beforeRuns(last);
         if (kept < last) {
             // If they cannot be deleted, the runs are kept.
-            var unused = new SnapshotRollback(storage, values).deleteAfter(kept);
+            var _ = new SnapshotRollback(storage, values).deleteAfter(kept);
         }
     }
 

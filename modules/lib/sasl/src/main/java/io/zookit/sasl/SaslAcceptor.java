@@ -1,10 +1,10 @@
 package io.zookit.sasl;
 
 import io.zookit.spi.ServerClock;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.Sasl;
@@ -132,10 +132,10 @@ public final class SaslAcceptor {
         String host = kerberos.hasWildcard() ? null : kerberos.principal().split("[/@]", -1)[1];
         Subject subject = kerberos.subject();
         try {
-            PrivilegedExceptionAction<SaslServer> make = () -> server(KERBEROS, service(kerberos), host, answers);
-            return new SaslExchange(Subject.doAs(subject, make), answers, subject);
-        } catch (PrivilegedActionException failure) {
-            throw new SaslException("cannot initialize GSSAPI", failure.getException());
+            Callable<SaslServer> make = () -> server(KERBEROS, service(kerberos), host, answers);
+            return new SaslExchange(Subject.callAs(subject, make), answers, subject);
+        } catch (CompletionException failure) {
+            throw new SaslException("cannot initialize GSSAPI", failure.getCause());
         }
     }
 

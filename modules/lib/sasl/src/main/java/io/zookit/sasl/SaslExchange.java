@@ -1,7 +1,7 @@
 package io.zookit.sasl;
 
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
@@ -30,19 +30,19 @@ public final class SaslExchange {
     }
 
     /** The evaluation of a token by either side. */
-    interface Evaluation extends PrivilegedExceptionAction<byte[]> {
+    interface Evaluation extends Callable<byte[]> {
         @Override
-        byte[] run() throws SaslException;
+        byte[] call() throws SaslException;
     }
 
     /** Evaluates a token with the credentials of a Kerberos subject, if there is one. */
     static byte @Nullable [] evaluateAs(@Nullable Subject subject, Evaluation evaluation) throws SaslException {
         try {
-            return subject == null ? evaluation.run() : Subject.doAs(subject, evaluation);
-        } catch (PrivilegedActionException failure) {
-            throw failure.getException() instanceof SaslException refused
+            return subject == null ? evaluation.call() : Subject.callAs(subject, evaluation);
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof SaslException refused
                     ? refused
-                    : new SaslException("the token cannot be evaluated", failure.getException());
+                    : new SaslException("the token cannot be evaluated", failure.getCause());
         }
     }
 

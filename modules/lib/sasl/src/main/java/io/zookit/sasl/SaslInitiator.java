@@ -1,9 +1,9 @@
 package io.zookit.sasl;
 
 import io.zookit.spi.ServerClock;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
@@ -84,11 +84,10 @@ public final class SaslInitiator {
         String name = parts[1].equals(HOST) ? host.toLowerCase(Locale.ROOT) : parts[1];
         Subject subject = kerberos.subject();
         try {
-            PrivilegedExceptionAction<SaslClient> make =
-                    () -> client("GSSAPI", kerberos.principal(), parts[0], name, callbacks -> {});
-            return new Running(Subject.doAs(subject, make), subject);
-        } catch (PrivilegedActionException failure) {
-            throw new SaslException("cannot initialize GSSAPI", failure.getException());
+            Callable<SaslClient> make = () -> client("GSSAPI", kerberos.principal(), parts[0], name, callbacks -> {});
+            return new Running(Subject.callAs(subject, make), subject);
+        } catch (CompletionException failure) {
+            throw new SaslException("cannot initialize GSSAPI", failure.getCause());
         }
     }
 

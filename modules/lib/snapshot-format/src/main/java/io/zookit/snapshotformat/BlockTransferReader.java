@@ -55,13 +55,12 @@ final class BlockTransferReader {
     }
 
     private void header(byte next, int length) throws SnapshotFormatException {
-        boolean valid =
-                switch (next) {
-                    case SESSION -> kind == SESSION && length == SESSION_BYTES;
-                    case BLOCK -> length > 0 && length <= BLOCK_BYTES_MAX;
-                    case END -> kind == BLOCK && (length == 0 || length == Long.BYTES);
-                    default -> false;
-                };
+        boolean valid = switch (next) {
+            case SESSION -> kind == SESSION && length == SESSION_BYTES;
+            case BLOCK -> length > 0 && length <= BLOCK_BYTES_MAX;
+            case END -> kind == BLOCK && (length == 0 || length == Long.BYTES);
+            default -> false;
+        };
         if (!valid) {
             throw new SnapshotFormatException(
                     "the block transfer has an unexpected frame of kind " + next + " with " + length + " bytes");

@@ -89,7 +89,7 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
             body.writeString(scheme);
             body.writeBuffer(credentials);
             // If the credentials are rejected, the session ends.
-            CompletableFuture<Response> unused =
+            CompletableFuture<Response> _ =
                     sendRequest(Xid.AUTH, OpCode.AUTH.code(), body.toByteArray(), length -> false);
         }
     }
@@ -210,6 +210,6 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     /** Ends the session. The server then closes the connection. */
     @Override
     public void close() {
-        CompletableFuture<Response> unused = sendRequest(OpCode.CLOSE_SESSION.code(), new byte[0], length -> false);
+        CompletableFuture<Response> _ = sendRequest(OpCode.CLOSE_SESSION.code(), new byte[0], length -> false);
     }
 }

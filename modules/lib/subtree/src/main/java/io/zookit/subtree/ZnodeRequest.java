@@ -19,11 +19,10 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
 
     /** Returns a read request that sets no watch. */
     public static ZnodeRequest read(OpCode operation, String path) {
-        byte[] body =
-                switch (operation) {
-                    case SYNC, GET_ACL, GET_ALL_CHILDREN_NUMBER -> RequestEncoder.path(path);
-                    default -> RequestEncoder.pathWithoutWatch(path);
-                };
+        byte[] body = switch (operation) {
+            case SYNC, GET_ACL, GET_ALL_CHILDREN_NUMBER -> RequestEncoder.path(path);
+            default -> RequestEncoder.pathWithoutWatch(path);
+        };
         return new ZnodeRequest(operation, path, body);
     }
 

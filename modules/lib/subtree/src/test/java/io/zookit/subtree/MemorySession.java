@@ -153,11 +153,13 @@ final class MemorySession implements ZnodeSession {
 
     @Override
     public Iterator<Reply<List<String>>> children(List<String> paths) {
-        return read(paths, path -> znodes.tailMap(path, false).keySet().stream()
-                .takeWhile(each -> each.startsWith(path))
-                .filter(each -> ZnodePath.parent(each).equals(path))
-                .map(ZnodePath::name)
-                .toList());
+        return read(
+                paths,
+                path -> znodes.tailMap(path, false).keySet().stream()
+                        .takeWhile(each -> each.startsWith(path))
+                        .filter(each -> ZnodePath.parent(each).equals(path))
+                        .map(ZnodePath::name)
+                        .toList());
     }
 
     private <T> Iterator<Reply<T>> read(List<String> paths, Function<String, T> value) {

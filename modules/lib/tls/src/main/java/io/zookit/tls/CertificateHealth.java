@@ -36,12 +36,16 @@ public final class CertificateHealth {
         context.measure(
                 "certificate_days_left",
                 () -> port.get().map(health -> health.daysUntil(Expiry::end)).orElse(Double.NaN));
-        context.measure("certificate_renewal_days_left", () -> port.get()
-                .map(health -> health.daysUntil(Expiry::renewalDue))
-                .orElse(Double.NaN));
-        context.measure("certificate_problems", () -> port.get()
-                .map(health -> health.rejection.isPresent() || health.reloadFailure.isPresent() ? 1.0 : 0.0)
-                .orElse(Double.NaN));
+        context.measure(
+                "certificate_renewal_days_left",
+                () -> port.get()
+                        .map(health -> health.daysUntil(Expiry::renewalDue))
+                        .orElse(Double.NaN));
+        context.measure(
+                "certificate_problems",
+                () -> port.get()
+                        .map(health -> health.rejection.isPresent() || health.reloadFailure.isPresent() ? 1.0 : 0.0)
+                        .orElse(Double.NaN));
         context.warningCheck(
                 () -> port.get().flatMap(health -> health.rejection().or(health::expiring)));
         context.warningCheck(() -> port.get()

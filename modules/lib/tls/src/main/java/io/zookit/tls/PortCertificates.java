@@ -214,8 +214,10 @@ final class PortCertificates {
             for (CertificatePath path : contexts.get(i).loaded().paths(peer)) {
                 path.leafAndIntermediates().forEach(each -> forMembers.add(Expiry.of(each)));
                 path.anchors().forEach(each -> forClients.add(Expiry.of(each)));
-                revocation().needingFile(path).forEach(each -> lists.expiry(each.getIssuerX500Principal())
-                        .ifPresent(forMembers::add));
+                revocation()
+                        .needingFile(path)
+                        .forEach(each ->
+                                lists.expiry(each.getIssuerX500Principal()).ifPresent(forMembers::add));
             }
             // Any list may be the one that a client's certificate needs.
             lists.lists()

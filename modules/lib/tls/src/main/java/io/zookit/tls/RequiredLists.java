@@ -76,9 +76,10 @@ record RequiredLists(Revocation revocation, FromFiles stores, RevocationFile fil
     private Optional<Missing> missingOf(X500Principal issuer) {
         List<X509Certificate> own =
                 stores.chains().stream().flatMap(List::stream).toList();
-        return missingOf(issuer, own).or(() -> needingFile(issuer)
-                .flatMap(each -> notCovering(each, own).stream())
-                .findFirst());
+        return missingOf(issuer, own)
+                .or(() -> needingFile(issuer)
+                        .flatMap(each -> notCovering(each, own).stream())
+                        .findFirst());
     }
 
     private Stream<X509Certificate> needingFile(X500Principal issuer) {

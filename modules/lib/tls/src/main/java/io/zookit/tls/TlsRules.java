@@ -124,8 +124,9 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
         if (!unknown.isEmpty()) {
             throw settings.invalid(CIPHER_SUITES, "this Java runtime does not support " + String.join(", ", unknown));
         }
-        boolean some = configured.stream().anyMatch(suite -> protocols.stream()
-                .anyMatch(protocol -> protocol.equals(NEWEST) != suite.contains(BEFORE_NEWEST)));
+        boolean some = configured.stream()
+                .anyMatch(suite -> protocols.stream()
+                        .anyMatch(protocol -> protocol.equals(NEWEST) != suite.contains(BEFORE_NEWEST)));
         if (!some) {
             throw settings.invalid(
                     CIPHER_SUITES,

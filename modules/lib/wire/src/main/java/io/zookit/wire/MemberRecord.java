@@ -97,23 +97,22 @@ public record MemberRecord(
     public static Map<String, String> withoutHistory(long acceptedEpoch, String membership) {
         Map<String, String> kept = new TreeMap<>();
         for (StoredValue value : StoredValue.values()) {
-            String text =
-                    switch (value) {
-                        case UNSYNCED -> Unsynced.YES.text();
-                        case ACCEPTED_EPOCH -> Long.toString(acceptedEpoch);
-                        case CURRENT_EPOCH -> "0";
-                        case COMMITTED -> CommitMark.NONE.text();
-                        case MEMBERSHIP -> membership;
-                        case FORKED,
-                                BRANCHES,
-                                EPOCH_IDS,
-                                MEMBERSHIP_COPY,
-                                MEMBERSHIP_SETTLED,
-                                POSITION,
-                                SESSION_SECRET,
-                                VOTER_LIMITS,
-                                CLIENT_DEMAND -> "";
-                    };
+            String text = switch (value) {
+                case UNSYNCED -> Unsynced.YES.text();
+                case ACCEPTED_EPOCH -> Long.toString(acceptedEpoch);
+                case CURRENT_EPOCH -> "0";
+                case COMMITTED -> CommitMark.NONE.text();
+                case MEMBERSHIP -> membership;
+                case FORKED,
+                        BRANCHES,
+                        EPOCH_IDS,
+                        MEMBERSHIP_COPY,
+                        MEMBERSHIP_SETTLED,
+                        POSITION,
+                        SESSION_SECRET,
+                        VOTER_LIMITS,
+                        CLIENT_DEMAND -> "";
+            };
             if (!text.isEmpty()) {
                 kept.put(value.key(), text);
             }

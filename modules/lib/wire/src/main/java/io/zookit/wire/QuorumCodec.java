@@ -251,42 +251,32 @@ public final class QuorumCodec {
 
     /** Appends a packet to the writer. */
     public static void write(JuteWriter writer, QuorumMessage message) {
-        if (message instanceof QuorumMessage.Proposal proposal) {
-            writePacket(writer, PROPOSAL, proposal.zxid(), proposal.txn());
-        } else if (message instanceof QuorumMessage.Commit commit) {
-            writeEmpty(writer, COMMIT, commit.zxid());
-        } else if (message instanceof QuorumMessage.Ack ack) {
-            writeEmpty(writer, ACK, ack.zxid());
-        } else if (message instanceof QuorumMessage.Inform inform) {
-            writePacket(writer, INFORM, inform.zxid(), inform.txn());
-        } else if (message instanceof QuorumMessage.Request request) {
-            writeRequest(writer, request);
-        } else if (message instanceof QuorumMessage.Ping ping) {
-            writeEmpty(writer, PING, ping.zxid());
-        } else if (message instanceof QuorumMessage.Pong pong) {
-            writeSessions(writer, pong.zxid(), pong.sessions());
-        } else if (message instanceof ChannelRequest request) {
-            writePacket(writer, request.type(), NO_ZXID, request.body());
-        } else if (message instanceof ChannelResponse response) {
-            writePacket(writer, response.type() + 1, NO_ZXID, response.body());
-        } else if (message instanceof QuorumMessage.Heartbeat heartbeat) {
-            writeInt(writer, HEARTBEAT, NO_ZXID, heartbeat.timeoutMillis());
-        } else if (message instanceof QuorumMessage.RelayChannel relay) {
-            writeInt(writer, RELAY_CHANNEL, NO_ZXID, relay.channel());
-        } else if (message instanceof QuorumMessage.Sync) {
-            writeEmpty(writer, SYNC, 0);
-        } else if (message instanceof QuorumMessage.Revalidate revalidate) {
-            writeHeader(writer, REVALIDATE, NO_ZXID, REVALIDATE_BYTES);
-            writer.writeLong(revalidate.sessionId());
-            writer.writeInt(revalidate.timeoutMillis());
-            writeNoIds(writer);
-        } else if (message instanceof QuorumMessage.Revalidated revalidated) {
-            writeHeader(writer, REVALIDATE, NO_ZXID, Long.BYTES + 1);
-            writer.writeLong(revalidated.sessionId());
-            writer.writeBoolean(revalidated.valid());
-            writeNoIds(writer);
-        } else {
-            writeRare(writer, message);
+        switch (message) {
+            case QuorumMessage.Proposal proposal -> writePacket(writer, PROPOSAL, proposal.zxid(), proposal.txn());
+            case QuorumMessage.Commit commit -> writeEmpty(writer, COMMIT, commit.zxid());
+            case QuorumMessage.Ack ack -> writeEmpty(writer, ACK, ack.zxid());
+            case QuorumMessage.Inform inform -> writePacket(writer, INFORM, inform.zxid(), inform.txn());
+            case QuorumMessage.Request request -> writeRequest(writer, request);
+            case QuorumMessage.Ping ping -> writeEmpty(writer, PING, ping.zxid());
+            case QuorumMessage.Pong pong -> writeSessions(writer, pong.zxid(), pong.sessions());
+            case ChannelRequest request -> writePacket(writer, request.type(), NO_ZXID, request.body());
+            case ChannelResponse response -> writePacket(writer, response.type() + 1, NO_ZXID, response.body());
+            case QuorumMessage.Heartbeat heartbeat -> writeInt(writer, HEARTBEAT, NO_ZXID, heartbeat.timeoutMillis());
+            case QuorumMessage.RelayChannel relay -> writeInt(writer, RELAY_CHANNEL, NO_ZXID, relay.channel());
+            case QuorumMessage.Sync _ -> writeEmpty(writer, SYNC, 0);
+            case QuorumMessage.Revalidate revalidate -> {
+                writeHeader(writer, REVALIDATE, NO_ZXID, REVALIDATE_BYTES);
+                writer.writeLong(revalidate.sessionId());
+                writer.writeInt(revalidate.timeoutMillis());
+                writeNoIds(writer);
+            }
+            case QuorumMessage.Revalidated revalidated -> {
+                writeHeader(writer, REVALIDATE, NO_ZXID, Long.BYTES + 1);
+                writer.writeLong(revalidated.sessionId());
+                writer.writeBoolean(revalidated.valid());
+                writeNoIds(writer);
+            }
+            default -> writeRare(writer, message);
         }
     }
 

@@ -72,8 +72,10 @@ class WrappingRulesTest {
     private static boolean declares(JavaClass type, JavaMethod method) {
         String[] parameters =
                 method.getRawParameterTypes().stream().map(JavaClass::getName).toArray(String[]::new);
-        return Stream.concat(Stream.of(type), type.getRawInterfaces().stream().filter(base -> base.getSimpleName()
-                        .startsWith("Forwarding")))
+        return Stream.concat(
+                        Stream.of(type),
+                        type.getRawInterfaces().stream()
+                                .filter(base -> base.getSimpleName().startsWith("Forwarding")))
                 .anyMatch(owner ->
                         owner.tryGetMethod(method.getName(), parameters).isPresent());
     }

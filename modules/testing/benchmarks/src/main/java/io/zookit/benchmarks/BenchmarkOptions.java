@@ -305,12 +305,11 @@ record BenchmarkOptions(
         if (mode == Mode.ALL) {
             return SummaryRow.parseAll(only == null ? "basics,targets,clients" : only);
         }
-        String standard =
-                switch (mode) {
-                    case DELAYS -> DelayTrial.ROWS;
-                    case ENSEMBLE_PROFILE -> Scenario.ENSEMBLE_NAMES;
-                    default -> Scenario.STANDARD_NAMES;
-                };
+        String standard = switch (mode) {
+            case DELAYS -> DelayTrial.ROWS;
+            case ENSEMBLE_PROFILE -> Scenario.ENSEMBLE_NAMES;
+            default -> Scenario.STANDARD_NAMES;
+        };
         List<SummaryRow> rows = SummaryRow.parseAll(only == null ? standard : only);
         for (SummaryRow row : rows) {
             if (row.kind() != SummaryRow.Kind.WARM) {
@@ -370,29 +369,27 @@ record BenchmarkOptions(
         List<ServerCommand> servers = new ArrayList<>();
         for (String title : values.getOrDefault("--servers", standard).split(",", -1)) {
             String name = title.replace(ServerCommand.GATEWAY_SUFFIX, "");
-            ServerCommand server =
-                    switch (name) {
-                        case ServerCommand.ZOOKIT ->
-                            ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions);
-                        case "zookit-files" ->
-                            ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions)
-                                    .named(name)
-                                    .withSetting("plugin.storage", "files");
-                        case "apache-netty" ->
-                            ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions)
-                                    .named(name)
-                                    .withSetting(
-                                            "serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
-                        case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
-                        case ServerCommand.APACHE ->
-                            ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions);
-                        default ->
-                            further.stream()
-                                    .filter(command -> command.name().equals(name))
-                                    .findFirst()
-                                    .orElseThrow(() -> new IllegalArgumentException(
-                                            "there is no server '%s': name it with --server".formatted(name)));
-                    };
+            ServerCommand server = switch (name) {
+                case ServerCommand.ZOOKIT ->
+                    ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions);
+                case "zookit-files" ->
+                    ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions)
+                            .named(name)
+                            .withSetting("plugin.storage", "files");
+                case "apache-netty" ->
+                    ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions)
+                            .named(name)
+                            .withSetting("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
+                case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
+                case ServerCommand.APACHE ->
+                    ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions);
+                default ->
+                    further.stream()
+                            .filter(command -> command.name().equals(name))
+                            .findFirst()
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "there is no server '%s': name it with --server".formatted(name)));
+            };
             if (!name.equals(title) && !server.isZookit()) {
                 throw new IllegalArgumentException(name + " has no gateway");
             }

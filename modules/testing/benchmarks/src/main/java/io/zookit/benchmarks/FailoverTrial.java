@@ -39,8 +39,10 @@ final class FailoverTrial {
     /** Kills the leader of each ensemble once per round, and returns the table. */
     String run() throws IOException, InterruptedException {
         Map<String, List<Outage>> outages = new LinkedHashMap<>();
-        run(options.rounds(), (server, outage) -> outages.computeIfAbsent(server, name -> new ArrayList<>())
-                .add(outage));
+        run(
+                options.rounds(),
+                (server, outage) -> outages.computeIfAbsent(server, name -> new ArrayList<>())
+                        .add(outage));
         StringBuilder text = new StringBuilder(HEADER);
         outages.forEach((server, all) -> text.append(row(server, all)));
         return text.append(LEGEND).toString();

@@ -99,9 +99,11 @@ public final class LoadDriver implements AutoCloseable {
     /** Sends one request for each of these znodes. */
     private static LoadResult sendExactly(LoadPlan plan, Workload workload, IntFunction<ZnodeRange> znodesOfConnection)
             throws IOException {
-        return sendExactly(plan, workload, znodesOfConnection, connection -> znodesOfConnection
-                .apply(connection)
-                .count());
+        return sendExactly(
+                plan,
+                workload,
+                znodesOfConnection,
+                connection -> znodesOfConnection.apply(connection).count());
     }
 
     private static LoadResult sendExactly(

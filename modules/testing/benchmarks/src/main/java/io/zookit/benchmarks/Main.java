@@ -34,51 +34,46 @@ final class Main {
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
         AlternatingServers.Starting<LoadTarget> secure =
                 command -> ServerGroup.start(command, options.directory(), 1, true);
-        String report =
-                switch (options.mode()) {
-                    case ALL -> new SummaryTrial(options, System.err).run();
-                    case ETCD -> new EtcdTrial(options, System.err).run();
-                    case DELAYS ->
-                        new DelayTrial(
-                                        options,
-                                        new InjectedDelays(Objects.requireNonNull(options.delayDirectory())),
-                                        System.err)
-                                .run();
-                    case LOAD -> Objects.requireNonNull(options.attached()).run(options, System.err);
-                    case COMPARE -> compare(options, servers(options, 1));
-                    case ENSEMBLE -> compare(options, servers(options, ENSEMBLE_SIZE));
-                    case TLS -> compare(options, secure);
-                    case FAILOVER, FREEZE -> new FailoverTrial(options, System.err).run();
-                    case FOOTPRINT -> new FootprintTrial(options, System.err).run();
-                    case COUNTS -> new CountsTrial(options, java, System.err).run();
-                    case START -> new StartTrial(options, System.err).run();
-                    case OLD_DIRECTORY -> new OldDirectoryTrial(options, System.err).run();
-                    case TOOLS -> new ToolTrial(options, System.err).run();
-                    case COMEBACK -> new ReconnectTrial(options, System.err).run();
-                    case LARGE -> new LargeTreeTrial(options, java, System.err).run();
-                    case CAPACITY -> capacity(options);
-                    case CAPACITY_TABLE ->
-                        CapacityTable.read(Objects.requireNonNull(Objects.requireNonNull(options.capacity())
-                                        .results()))
-                                .print();
-                    case GROWTH -> new GrowthTrial(options, System.err).run();
-                    case PROFILE ->
-                        new ProfileTrial(
-                                        options,
-                                        java,
-                                        row -> command -> row.start(command, options.directory()),
-                                        System.err)
-                                .run();
-                    case ENSEMBLE_PROFILE ->
-                        new ProfileTrial(
-                                        options,
-                                        java,
-                                        row -> command -> ServerGroup.start(
-                                                command, options.directory(), ENSEMBLE_SIZE, row.isSecure()),
-                                        System.err)
-                                .run();
-                    case TLS_PROFILE -> new ProfileTrial(options, java, row -> secure, System.err).run();
-                };
+        String report = switch (options.mode()) {
+            case ALL -> new SummaryTrial(options, System.err).run();
+            case ETCD -> new EtcdTrial(options, System.err).run();
+            case DELAYS ->
+                new DelayTrial(
+                                options,
+                                new InjectedDelays(Objects.requireNonNull(options.delayDirectory())),
+                                System.err)
+                        .run();
+            case LOAD -> Objects.requireNonNull(options.attached()).run(options, System.err);
+            case COMPARE -> compare(options, servers(options, 1));
+            case ENSEMBLE -> compare(options, servers(options, ENSEMBLE_SIZE));
+            case TLS -> compare(options, secure);
+            case FAILOVER, FREEZE -> new FailoverTrial(options, System.err).run();
+            case FOOTPRINT -> new FootprintTrial(options, System.err).run();
+            case COUNTS -> new CountsTrial(options, java, System.err).run();
+            case START -> new StartTrial(options, System.err).run();
+            case OLD_DIRECTORY -> new OldDirectoryTrial(options, System.err).run();
+            case TOOLS -> new ToolTrial(options, System.err).run();
+            case COMEBACK -> new ReconnectTrial(options, System.err).run();
+            case LARGE -> new LargeTreeTrial(options, java, System.err).run();
+            case CAPACITY -> capacity(options);
+            case CAPACITY_TABLE ->
+                CapacityTable.read(Objects.requireNonNull(
+                                Objects.requireNonNull(options.capacity()).results()))
+                        .print();
+            case GROWTH -> new GrowthTrial(options, System.err).run();
+            case PROFILE ->
+                new ProfileTrial(options, java, row -> command -> row.start(command, options.directory()), System.err)
+                        .run();
+            case ENSEMBLE_PROFILE ->
+                new ProfileTrial(
+                                options,
+                                java,
+                                row -> command ->
+                                        ServerGroup.start(command, options.directory(), ENSEMBLE_SIZE, row.isSecure()),
+                                System.err)
+                        .run();
+            case TLS_PROFILE -> new ProfileTrial(options, java, row -> secure, System.err).run();
+        };
         System.out.println(report);
     }
 

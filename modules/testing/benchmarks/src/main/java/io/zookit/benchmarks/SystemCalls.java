@@ -27,7 +27,7 @@ final class SystemCalls implements AutoCloseable {
     static SystemCalls start(List<Long> processes) throws IOException {
         String ids = processes.stream().map(String::valueOf).collect(Collectors.joining(","));
         Process perf = new ProcessBuilder("sh", "-c", SCRIPT, ids).start();
-        int unused = perf.getInputStream().read();
+        var _ = perf.getInputStream().read();
         return new SystemCalls(perf);
     }
 

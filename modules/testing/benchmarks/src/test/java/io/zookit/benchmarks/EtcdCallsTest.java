@@ -39,8 +39,9 @@ class EtcdCallsTest {
 
     @Test
     void getOfAMissingKeyFails() {
-        assertThrows(ProtocolException.class, () -> started("get-100-1x1")
-                .receive(frames(RESPONSE_HEADERS + MESSAGE + TRAILERS), 0, latencies));
+        assertThrows(
+                ProtocolException.class,
+                () -> started("get-100-1x1").receive(frames(RESPONSE_HEADERS + MESSAGE + TRAILERS), 0, latencies));
     }
 
     @Test

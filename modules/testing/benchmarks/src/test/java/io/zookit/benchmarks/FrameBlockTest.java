@@ -94,14 +94,13 @@ class FrameBlockTest {
             assertEquals(5, frame.readInt());
             assertEquals(workload.operation(), frame.readInt());
             assertEquals("/a", frame.readRequiredString());
-            int expected =
-                    switch (workload) {
-                        case GET, DIGEST, EXISTS -> 1;
-                        case DELETE -> 4;
-                        case SET -> 4 + 3 + 4;
-                        case CREATE, SEQUENTIAL -> 4 + 3 + 4 + 4 + (4 + 5) + (4 + 6) + 4;
-                        case MIXED, MULTI -> throw new AssertionError("left out");
-                    };
+            int expected = switch (workload) {
+                case GET, DIGEST, EXISTS -> 1;
+                case DELETE -> 4;
+                case SET -> 4 + 3 + 4;
+                case CREATE, SEQUENTIAL -> 4 + 3 + 4 + 4 + (4 + 5) + (4 + 6) + 4;
+                case MIXED, MULTI -> throw new AssertionError("left out");
+            };
             assertEquals(expected, frame.remaining(), workload.name());
         }
     }

@@ -30,8 +30,9 @@ class LatencyHistogramTest {
         for (double share : new double[] {0.001, 0.25, 0.5, 0.9, 0.99, 0.999, 1}) {
             double truth = nanos[(int) Math.ceil(share * nanos.length) - 1] / 1_000.0;
             double answer = histogram.micros(share);
-            assertTrue(Math.abs(answer - truth) <= 0.032 * truth + 0.001, () -> "seed %d, share %s: %s, not %s"
-                    .formatted(seed, share, answer, truth));
+            assertTrue(
+                    Math.abs(answer - truth) <= 0.032 * truth + 0.001,
+                    () -> "seed %d, share %s: %s, not %s".formatted(seed, share, answer, truth));
         }
         assertEquals(nanos.length, histogram.total());
     }

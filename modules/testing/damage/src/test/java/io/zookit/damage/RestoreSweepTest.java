@@ -110,12 +110,11 @@ class RestoreSweepTest {
 
     /** Returns how many znodes the copy must yield. */
     private int minimumZnodes(Layout layout, FileCopy copy, DirectoryImage image) throws IOException {
-        int acknowledged =
-                switch (copy) {
-                    case OF_STOPPED_SERVER, ACROSS_RESTART_VALUES_FIRST -> znodes.count();
-                    case OF_FROZEN_SERVER, SLOW_VALUES_FIRST -> copiedZnodes + 6;
-                    default -> copiedZnodes;
-                };
+        int acknowledged = switch (copy) {
+            case OF_STOPPED_SERVER, ACROSS_RESTART_VALUES_FIRST -> znodes.count();
+            case OF_FROZEN_SERVER, SLOW_VALUES_FIRST -> copiedZnodes + 6;
+            default -> copiedZnodes;
+        };
         return layout == Layout.FILES ? Math.max(acknowledged, readByApache(image)) : acknowledged;
     }
 

@@ -103,16 +103,15 @@ class MetricListTest {
             return (MetricsContext) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {MetricsContext.class}, (proxy, method, arguments) -> {
                         String percentiles = List.of(arguments).contains(DetailLevel.ADVANCED) ? ",percentiles" : "";
-                        String type =
-                                switch (method.getName()) {
-                                    case "registerGauge" -> "gauge";
-                                    case "registerGaugeSet" -> "gauge,keyed";
-                                    case "getCounter" -> "counter";
-                                    case "getCounterSet" -> "counter,keyed";
-                                    case "getSummary" -> "summary" + percentiles;
-                                    case "getSummarySet" -> "summary,keyed" + percentiles;
-                                    default -> throw new AssertionError("unexpected call of " + method);
-                                };
+                        String type = switch (method.getName()) {
+                            case "registerGauge" -> "gauge";
+                            case "registerGaugeSet" -> "gauge,keyed";
+                            case "getCounter" -> "counter";
+                            case "getCounterSet" -> "counter,keyed";
+                            case "getSummary" -> "summary" + percentiles;
+                            case "getSummarySet" -> "summary,keyed" + percentiles;
+                            default -> throw new AssertionError("unexpected call of " + method);
+                        };
                         apacheTypes.put((String) arguments[0], type);
                         return method.invoke(context, arguments);
                     });

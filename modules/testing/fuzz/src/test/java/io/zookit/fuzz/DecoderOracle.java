@@ -24,7 +24,7 @@ public final class DecoderOracle {
     private static final int WARM_UP = 5_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final long thread = Thread.currentThread().getId();
+    private final long thread = Thread.currentThread().threadId();
     private final JuteWriter first = new JuteWriter(1 << 10);
     private final JuteWriter second = new JuteWriter(1 << 10);
     private long executions;

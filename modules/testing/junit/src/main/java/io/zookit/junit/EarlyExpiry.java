@@ -63,7 +63,7 @@ final class EarlyExpiry implements SessionExpiry {
      * also works on a follower, which does not track expiry but is notified when a session closes.
      */
     CompletableFuture<Void> farewell(long sessionId) {
-        return farewells.computeIfAbsent(sessionId, unused -> new CompletableFuture<>());
+        return farewells.computeIfAbsent(sessionId, _ -> new CompletableFuture<>());
     }
 
     static IllegalArgumentException noSuchSession(long sessionId, String whoHas) {
@@ -77,7 +77,7 @@ final class EarlyExpiry implements SessionExpiry {
 
     @Override
     public void touch(long sessionId, int timeoutMillis, long nowMillis) {
-        ends.computeIfAbsent(sessionId, unused -> new CompletableFuture<>());
+        ends.computeIfAbsent(sessionId, _ -> new CompletableFuture<>());
         expiry.touch(sessionId, timeoutMillis, nowMillis);
     }
 

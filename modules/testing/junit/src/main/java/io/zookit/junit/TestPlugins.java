@@ -73,14 +73,11 @@ final class TestPlugins {
     }
 
     private void add(PluginProvider<?> provider) {
-        if (provider instanceof TransportProvider transports) {
-            providers.add(new Transports(transports));
-        } else if (provider instanceof SessionExpiryProvider expiries) {
-            providers.add(new Expiries(expiries));
-        } else if (provider instanceof ConsensusProvider consensuses) {
-            providers.add(new Consensuses(consensuses));
-        } else {
-            providers.add(provider);
+        switch (provider) {
+            case TransportProvider transports -> providers.add(new Transports(transports));
+            case SessionExpiryProvider expiries -> providers.add(new Expiries(expiries));
+            case ConsensusProvider consensuses -> providers.add(new Consensuses(consensuses));
+            default -> providers.add(provider);
         }
     }
 

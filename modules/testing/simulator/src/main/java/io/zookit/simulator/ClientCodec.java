@@ -52,25 +52,28 @@ public final class ClientCodec {
         }
         JuteWriter writer = new JuteWriter(128);
         int start = writer.beginFrame();
-        if (frame instanceof ClientFrame.Connect connect) {
-            writer.writeInt(0);
-            writer.writeLong(connect.lastZxid());
-            writer.writeInt(connect.timeoutMillis());
-            writer.writeLong(connect.sessionId());
-            writer.writeBuffer(passwords.apply(connect.sessionId()));
-            writer.writeBoolean(connect.allowsReadOnly());
-        } else if (frame instanceof ClientFrame.Request request) {
-            pending.addLast(request.operation());
-            begin(writer, request.xid(), request.operation().opCode());
-            body(writer, request.operation());
-        } else if (frame instanceof ClientFrame.Rewatch rewatch) {
-            begin(writer, Xid.SET_WATCHES, OpCode.SET_WATCHES.code());
-            writer.writeLong(rewatch.lastZxid());
-            writer.writeStrings(rewatch.data());
-            writer.writeStrings(rewatch.exists());
-            writer.writeStrings(List.of());
-        } else {
-            begin(writer, Xid.PING, OpCode.PING.code());
+        switch (frame) {
+            case ClientFrame.Connect connect -> {
+                writer.writeInt(0);
+                writer.writeLong(connect.lastZxid());
+                writer.writeInt(connect.timeoutMillis());
+                writer.writeLong(connect.sessionId());
+                writer.writeBuffer(passwords.apply(connect.sessionId()));
+                writer.writeBoolean(connect.allowsReadOnly());
+            }
+            case ClientFrame.Request request -> {
+                pending.addLast(request.operation());
+                begin(writer, request.xid(), request.operation().opCode());
+                body(writer, request.operation());
+            }
+            case ClientFrame.Rewatch rewatch -> {
+                begin(writer, Xid.SET_WATCHES, OpCode.SET_WATCHES.code());
+                writer.writeLong(rewatch.lastZxid());
+                writer.writeStrings(rewatch.data());
+                writer.writeStrings(rewatch.exists());
+                writer.writeStrings(List.of());
+            }
+            default -> begin(writer, Xid.PING, OpCode.PING.code());
         }
         writer.endFrame(start);
         return writer.toByteArray();
@@ -166,14 +169,19 @@ public final class ClientCodec {
         int xid = reader.readInt();
         long zxid = reader.readLong();
         ErrorCode error = errorOf(reader.readInt());
-        if (xid == Xid.NOTIFICATION) {
-            reader.readInt();
-            reader.readInt();
-            return new ClientFrame.Event(reader.readRequiredString());
-        } else if (xid == Xid.PING) {
-            return new ClientFrame.Ping();
-        } else if (xid == Xid.SET_WATCHES) {
-            return null;
+        switch (xid) {
+            case Xid.NOTIFICATION -> {
+                reader.readInt();
+                reader.readInt();
+                return new ClientFrame.Event(reader.readRequiredString());
+            }
+            case Xid.PING -> {
+                return new ClientFrame.Ping();
+            }
+            case Xid.SET_WATCHES -> {
+                return null;
+            }
+            default -> {}
         }
         ClientOperation operation = pending.removeFirst();
         return error == ErrorCode.OK
@@ -182,19 +190,21 @@ public final class ClientCodec {
     }
 
     private static ClientFrame answer(ClientOperation operation, int xid, long zxid, JuteReader reader) {
-        if (operation instanceof ClientOperation.Create) {
-            reader.readRequiredString();
-            return new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, reader.readStat());
-        } else if (operation instanceof ClientOperation.SetData || operation instanceof ClientOperation.Exists) {
-            return new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, reader.readStat());
-        } else if (operation instanceof ClientOperation.Read) {
-            byte[] data = reader.readBuffer();
-            String value = data == null ? "" : new String(data, StandardCharsets.UTF_8);
-            return new ClientFrame.Reply(xid, zxid, ErrorCode.OK, value, reader.readStat());
-        } else if (operation instanceof ClientOperation.Multi) {
-            return new ClientFrame.Reply(xid, zxid, errorOfMulti(reader), null, null);
-        }
-        return new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, null);
+        return switch (operation) {
+            case ClientOperation.Create _ -> {
+                reader.readRequiredString();
+                yield new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, reader.readStat());
+            }
+            case ClientOperation.SetData _, ClientOperation.Exists _ ->
+                new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, reader.readStat());
+            case ClientOperation.Read _ -> {
+                byte[] data = reader.readBuffer();
+                String value = data == null ? "" : new String(data, StandardCharsets.UTF_8);
+                yield new ClientFrame.Reply(xid, zxid, ErrorCode.OK, value, reader.readStat());
+            }
+            case ClientOperation.Multi _ -> new ClientFrame.Reply(xid, zxid, errorOfMulti(reader), null, null);
+            default -> new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, null);
+        };
     }
 
     /** Returns the first error in a multi response. If an operation fails, those before it carry the success code. */

@@ -62,27 +62,19 @@ public sealed interface ClientOperation {
     }
 
     private OpCode operationCode() {
-        if (this instanceof Create) {
-            return OpCode.CREATE2;
-        } else if (this instanceof SetData) {
-            return OpCode.SET_DATA;
-        } else if (this instanceof SetAcl) {
-            return OpCode.SET_ACL;
-        } else if (this instanceof Delete) {
-            return OpCode.DELETE;
-        } else if (this instanceof Multi) {
-            return OpCode.MULTI;
-        } else if (this instanceof Exists) {
-            return OpCode.EXISTS;
-        } else if (this instanceof ReadAll) {
-            return OpCode.MULTI_READ;
-        } else if (this instanceof EncodedRead read) {
-            return read.code();
-        } else if (this instanceof Sync) {
-            return OpCode.SYNC;
-        } else if (this instanceof Reconfigure) {
-            return OpCode.RECONFIG;
-        }
-        return this instanceof CloseSession ? OpCode.CLOSE_SESSION : OpCode.GET_DATA;
+        return switch (this) {
+            case Create _ -> OpCode.CREATE2;
+            case SetData _ -> OpCode.SET_DATA;
+            case SetAcl _ -> OpCode.SET_ACL;
+            case Delete _ -> OpCode.DELETE;
+            case Multi _ -> OpCode.MULTI;
+            case Exists _ -> OpCode.EXISTS;
+            case ReadAll _ -> OpCode.MULTI_READ;
+            case EncodedRead read -> read.code();
+            case Sync _ -> OpCode.SYNC;
+            case Reconfigure _ -> OpCode.RECONFIG;
+            case CloseSession _ -> OpCode.CLOSE_SESSION;
+            default -> OpCode.GET_DATA;
+        };
     }
 }

@@ -187,7 +187,7 @@ final class ClientProcess implements ClientEnvironment {
                     waiting.resume();
                 }
             };
-            var unused = future.whenComplete((value, failure) -> post(random.between(0, SWITCH_MICROS_MAX), wake));
+            var _ = future.whenComplete((value, failure) -> post(random.between(0, SWITCH_MICROS_MAX), wake));
             if (timeoutNanos < TIMEOUT_NANOS_MAX) {
                 post(TimeUnit.NANOSECONDS.toMicros(timeoutNanos) + 1, wake);
             }

@@ -136,8 +136,10 @@ final class ForkScenario {
         runner.runUntil(() -> false, SETTLE_MICROS);
         crashSome(servers);
         awaitEnsemble("I41", others, writes);
-        await("I41", "only the rival has its write", () -> servers.stream()
-                .allMatch(server -> has(server, rivalWrite) == (server == rival)));
+        await(
+                "I41",
+                "only the rival has its write",
+                () -> servers.stream().allMatch(server -> has(server, rivalWrite) == (server == rival)));
 
         boolean keepsRival = random.coin();
         List<SimulatedServer> emptied = keepsRival ? others : List.of(rival);
@@ -168,9 +170,12 @@ final class ForkScenario {
 
     /** Waits until the servers have the given znodes, have committed a further write, and have equal trees. */
     private void awaitEnsemble(String invariant, List<SimulatedServer> group, List<String> writes) {
-        await(invariant, "all serve with " + writes, () -> group.stream()
-                .allMatch(server ->
-                        process(server).replica().isServing() && writes.stream().allMatch(path -> has(server, path))));
+        await(
+                invariant,
+                "all serve with " + writes,
+                () -> group.stream()
+                        .allMatch(server -> process(server).replica().isServing()
+                                && writes.stream().allMatch(path -> has(server, path))));
         new AvailabilityScenario(world, runner).writeOnEveryMember(() -> group, WAIT_MICROS_MAX);
         await(
                 invariant,

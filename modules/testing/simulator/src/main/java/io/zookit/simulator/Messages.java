@@ -34,17 +34,14 @@ final class Messages {
 
     /** Returns the zxid or epoch of a message, for traces. */
     static long zxidOf(QuorumMessage message) {
-        if (message instanceof QuorumMessage.Proposal proposal) {
-            return proposal.zxid();
-        } else if (message instanceof QuorumMessage.Ack ack) {
-            return ack.zxid();
-        } else if (message instanceof QuorumMessage.Commit commit) {
-            return commit.zxid();
-        } else if (message instanceof QuorumMessage.NewLeader newLeader) {
-            return newLeader.epoch();
-        } else if (message instanceof QuorumMessage.AckEpoch ack) {
-            return ack.lastZxid();
-        }
-        return message instanceof QuorumMessage.Trunc trunc ? trunc.zxid() : 0;
+        return switch (message) {
+            case QuorumMessage.Proposal proposal -> proposal.zxid();
+            case QuorumMessage.Ack ack -> ack.zxid();
+            case QuorumMessage.Commit commit -> commit.zxid();
+            case QuorumMessage.NewLeader newLeader -> newLeader.epoch();
+            case QuorumMessage.AckEpoch ack -> ack.lastZxid();
+            case QuorumMessage.Trunc trunc -> trunc.zxid();
+            default -> 0;
+        };
     }
 }

@@ -76,7 +76,7 @@ final class ObservedRepair {
         Storage storage = repair.storage();
         return repair.recover(() -> {
             StateReader reader = new StateReader(storage, skipped -> {});
-            var unused = reader.loadSnapshot(zxid -> {
+            var _ = reader.loadSnapshot(zxid -> {
                 storage.snapshots().read(zxid, SnapshotSink.discarding(() -> {}));
                 return zxid;
             });
@@ -99,8 +99,10 @@ final class ObservedRepair {
             return;
         }
         checkNoFalseAlarm();
-        world.again(() -> random.between(1, SAVE_MICROS_MAX), process::isDead, () -> process.disk()
-                .soon(() -> {
+        world.again(
+                () -> random.between(1, SAVE_MICROS_MAX),
+                process::isDead,
+                () -> process.disk().soon(() -> {
                     repair.savePosition(false);
                     if ((server.isTampered() || random.percent(SCRUB_PERCENT))
                             && process.replica().isServing()
@@ -217,7 +219,7 @@ final class ObservedRepair {
         SimulatedStorageLocation location = server.location(random);
         try (DataRepair tool = new DataRepair(location.newStorage(), location, options(world))) {
             tool.open();
-            var unused = tool.resync(epoch, membership);
+            var _ = tool.resync(epoch, membership);
         }
         world.checkers.dispatch(checker -> checker.resynchronized(server, epoch));
         server.start();

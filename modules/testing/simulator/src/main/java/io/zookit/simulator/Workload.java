@@ -159,14 +159,12 @@ final class Workload {
         if (!SINGLE.contains(operation.path()) || operation instanceof ClientOperation.Exists) {
             return null;
         }
-        if (operation instanceof ClientOperation.Create create) {
-            return new Question.Create(create.value());
-        } else if (operation instanceof ClientOperation.SetData set) {
-            return new Question.SetData(set.value(), set.version());
-        } else if (operation instanceof ClientOperation.Delete delete) {
-            return new Question.Delete(delete.version());
-        }
-        return new Question.Read();
+        return switch (operation) {
+            case ClientOperation.Create create -> new Question.Create(create.value());
+            case ClientOperation.SetData set -> new Question.SetData(set.value(), set.version());
+            case ClientOperation.Delete delete -> new Question.Delete(delete.version());
+            default -> new Question.Read();
+        };
     }
 
     /** Converts a response to a model output, or returns {@code null} for an error that the model does not cover. */

@@ -186,8 +186,9 @@ final class EarlyCommitScripts {
     }
 
     private static void awaitDurable(ScriptedCluster cluster, long zxid) {
-        cluster.await("a quorum has the write", () -> LongStream.of(1, 3)
-                .allMatch(id -> cluster.process(id).promisedZxid() >= zxid));
+        cluster.await(
+                "a quorum has the write",
+                () -> LongStream.of(1, 3).allMatch(id -> cluster.process(id).promisedZxid() >= zxid));
         cluster.runFor(SETTLE_MILLIS / 12);
     }
 

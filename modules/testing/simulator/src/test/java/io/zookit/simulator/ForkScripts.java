@@ -234,8 +234,10 @@ final class ForkScripts {
     }
 
     private static void awaitSavedFloors(ScriptedCluster cluster, long... ids) {
-        cluster.await("the commit is recorded", () -> LongStream.of(ids)
-                .allMatch(id -> cluster.process(id).storage().savedFloor() == cluster.committedZxid()));
+        cluster.await(
+                "the commit is recorded",
+                () -> LongStream.of(ids)
+                        .allMatch(id -> cluster.process(id).storage().savedFloor() == cluster.committedZxid()));
     }
 
     private static void stop(ScriptedCluster cluster, long... ids) {
@@ -245,8 +247,10 @@ final class ForkScripts {
     }
 
     private static void requireData(ScriptedCluster cluster, String path, long... ids) {
-        cluster.eventually("I43", "the members serve " + path, () -> LongStream.of(ids)
-                .allMatch(id -> cluster.serves(id) && cluster.hasZnode(id, path)));
+        cluster.eventually(
+                "I43",
+                "the members serve " + path,
+                () -> LongStream.of(ids).allMatch(id -> cluster.serves(id) && cluster.hasZnode(id, path)));
     }
 
     private static void requireConflict(ScriptedCluster cluster, long id, String path) {

@@ -54,8 +54,9 @@ final class LeadershipScripts {
 
         LongStream.of(1, 2, 3).forEach(cluster::stallDisk);
         Call change = operator.send(reconfigure(3, 4, 5));
-        cluster.await("a quorum of the new voters has logged it", () -> LongStream.of(4, 5)
-                .allMatch(id -> cluster.process(id).promisedZxid() > before));
+        cluster.await(
+                "a quorum of the new voters has logged it",
+                () -> LongStream.of(4, 5).allMatch(id -> cluster.process(id).promisedZxid() > before));
         cluster.runFor(SETTLE_MILLIS);
 
         cluster.require("I5", "it is not committed", cluster.committedZxid() == before);

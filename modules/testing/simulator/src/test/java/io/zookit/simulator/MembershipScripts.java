@@ -150,7 +150,11 @@ final class MembershipScripts {
     }
 
     private static void requireVoters(ScriptedCluster cluster, int voters, long... ids) {
-        cluster.eventually("L24", voters + " voters have the data", () -> LongStream.of(ids)
-                .allMatch(id -> cluster.serves(id) && cluster.voters(id) == voters && cluster.hasZnode(id, "/data")));
+        cluster.eventually(
+                "L24",
+                voters + " voters have the data",
+                () -> LongStream.of(ids)
+                        .allMatch(id ->
+                                cluster.serves(id) && cluster.voters(id) == voters && cluster.hasZnode(id, "/data")));
     }
 }

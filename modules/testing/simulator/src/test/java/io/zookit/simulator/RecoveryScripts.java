@@ -175,8 +175,10 @@ final class RecoveryScripts {
 
     private static void restoreFromServer1(ScriptedCluster cluster) {
         cluster.start(1);
-        cluster.eventually("L8", "every server serves the data", () -> LongStream.of(1, 2, 3)
-                .allMatch(id -> cluster.serves(id) && cluster.hasZnode(id, "/data")));
+        cluster.eventually(
+                "L8",
+                "every server serves the data",
+                () -> LongStream.of(1, 2, 3).allMatch(id -> cluster.serves(id) && cluster.hasZnode(id, "/data")));
     }
 
     private static void writeUntil(

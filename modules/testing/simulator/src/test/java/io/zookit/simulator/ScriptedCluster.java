@@ -341,10 +341,13 @@ final class ScriptedCluster {
             server.start();
             resumeDisk(server.id());
         }
-        eventually("L2", "all servers converge", () -> world.servers.stream()
-                .allMatch(server -> serves(server.id())
-                        && appliedZxid(server.id()) == loggedZxid(server.id())
-                        && appliedZxid(server.id()) == appliedZxid(1)));
+        eventually(
+                "L2",
+                "all servers converge",
+                () -> world.servers.stream()
+                        .allMatch(server -> serves(server.id())
+                                && appliedZxid(server.id()) == loggedZxid(server.id())
+                                && appliedZxid(server.id()) == appliedZxid(1)));
     }
 
     // ---- observations

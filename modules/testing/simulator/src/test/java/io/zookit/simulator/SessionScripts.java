@@ -116,8 +116,9 @@ final class SessionScripts {
         ScriptedCluster cluster = ensemble.voters(5).start();
         ScriptedClient client = cluster.connect(1, SHORT_SESSION_MILLIS);
         client.create("/lock");
-        cluster.await("the majority has the session", () -> LongStream.of(2, 3, 4)
-                .allMatch(id -> cluster.hasZnode(id, "/lock")));
+        cluster.await(
+                "the majority has the session",
+                () -> LongStream.of(2, 3, 4).allMatch(id -> cluster.hasZnode(id, "/lock")));
 
         replaceLeaderOfFiveUnnoticed(cluster, 5);
         cluster.await("the new leader expires the session", () -> !cluster.hasSession(2, client));

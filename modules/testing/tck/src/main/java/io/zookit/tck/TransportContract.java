@@ -26,6 +26,7 @@ public abstract class TransportContract
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(2));
 
+    @SuppressWarnings("this-escape") // The bench calls connect only during a test.
     private TransportBench bench = new TransportBench(Map.of(), this::connect, true);
 
     /** Constructor for subclasses. */

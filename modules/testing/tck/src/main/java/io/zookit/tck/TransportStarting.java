@@ -121,9 +121,11 @@ interface TransportStarting extends TransportRules {
     @Test
     default void listensOnce() {
         TransportBench.Listening listening = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
-        assertThrows(IllegalStateException.class, () -> listening
-                .transport()
-                .start(TransportBench.anyPort(), -1, new ScriptedPipeline(ServedConnection.Script.ECHO)));
+        assertThrows(
+                IllegalStateException.class,
+                () -> listening
+                        .transport()
+                        .start(TransportBench.anyPort(), -1, new ScriptedPipeline(ServedConnection.Script.ECHO)));
     }
 
     @Test

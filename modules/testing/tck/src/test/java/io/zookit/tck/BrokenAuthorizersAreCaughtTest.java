@@ -29,8 +29,9 @@ class BrokenAuthorizersAreCaughtTest {
 
     @Test
     void aPrefixThatIgnoresTheSlash() {
-        assertThrows(AssertionError.class, contract((identities, request) -> request.path()
-                .startsWith("/a"))::theSamplesAreDecidedAsExpected);
+        assertThrows(
+                AssertionError.class,
+                contract((identities, request) -> request.path().startsWith("/a"))::theSamplesAreDecidedAsExpected);
     }
 
     @Test

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -55,8 +57,9 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
         } catch (IOException failure) {
             throw new UncheckedIOException("Cannot read the server from the jar of zookit-test-server", failure);
         }
-        add("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", () -> (LOGGING + "ForwardingProvider")
-                .getBytes(UTF_8));
+        add(
+                "META-INF/services/org.slf4j.spi.SLF4JServiceProvider",
+                () -> (LOGGING + "ForwardingProvider").getBytes(UTF_8));
     }
 
     private static byte[] read(String resource) throws IOException {
@@ -125,8 +128,8 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
             }
         };
         try {
-            return new URL("zookit", "", -1, "/" + name, handler);
-        } catch (MalformedURLException impossible) {
+            return URL.of(new URI("zookit", null, "/" + name, null), handler);
+        } catch (MalformedURLException | URISyntaxException impossible) {
             throw new IllegalStateException(impossible);
         }
     }

@@ -80,9 +80,10 @@ final class ClientSource implements BackupSource {
         String serverPath = connection.toServer(path);
         CompletableFuture<Listing> listing = expected > CHILD_STATS_MAX
                 ? names(serverPath)
-                : client.tryChildrenWithStats(serverPath).thenCompose(listed -> listed.map(ChildStats::children)
-                        .map(stats -> CompletableFuture.completedFuture(new Listing(stats.keySet(), stats)))
-                        .orElseGet(() -> names(serverPath)));
+                : client.tryChildrenWithStats(serverPath)
+                        .thenCompose(listed -> listed.map(ChildStats::children)
+                                .map(stats -> CompletableFuture.completedFuture(new Listing(stats.keySet(), stats)))
+                                .orElseGet(() -> names(serverPath)));
         request(path, listing, response);
     }
 
@@ -114,7 +115,7 @@ final class ClientSource implements BackupSource {
 
     private <T> void request(String what, CompletableFuture<T> request, Callback<T> response) {
         // guarded() reports any failure, so the returned future is not needed.
-        var unused = request.whenComplete((value, failure) -> guarded(() -> {
+        var _ = request.whenComplete((value, failure) -> guarded(() -> {
             if (failure != null) {
                 checkAbsent(what, failure);
             }

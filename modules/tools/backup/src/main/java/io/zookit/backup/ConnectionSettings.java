@@ -49,7 +49,7 @@ public record ConnectionSettings(
      * @throws IllegalArgumentException if the connect string or the credentials are malformed, or the token file or a TLS property is unusable
      */
     public static ConnectionSettings of(String servers, List<String> credentials, Map<String, String> properties) {
-        var unused = TokenFile.of(properties);
+        var _ = TokenFile.of(properties);
         String inherited = properties.get(AUTH_VARIABLE);
         List<String> given =
                 credentials.isEmpty() && inherited != null && !inherited.isEmpty() ? List.of(inherited) : credentials;
@@ -143,7 +143,7 @@ public record ConnectionSettings(
         Client client = secureSockets == null ? Client.connect(complete) : secureSockets.connect(complete);
         for (Credentials each : credentials) {
             // A rejection ends the session, so the next request fails.
-            var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));
+            var _ = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));
         }
         return client;
     }

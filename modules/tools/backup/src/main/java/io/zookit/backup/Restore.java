@@ -85,8 +85,9 @@ public final class Restore {
         });
         if (!options.overwriting()) {
             List<String> refusal = RestoreTarget.run(
-                            connection, NOTHING_WRITTEN, session -> new Run(file, options, mapping, session)
-                                    .findExisting())
+                            connection,
+                            NOTHING_WRITTEN,
+                            session -> new Run(file, options, mapping, session).findExisting())
                     .messages(
                             "of the backup exists already",
                             "of the backup exist already",
@@ -103,9 +104,11 @@ public final class Restore {
         } catch (ClientException failure) {
             throw RestoreTarget.failure(connection, failure, NOTHING_WRITTEN);
         }
-        return RestoreTarget.run(connection, "The znodes written so far remain. " + REPEAT, session -> new Run(
-                        file, options, mapping, session)
-                .restore(summary, missing, formatWarnings, lostMargins));
+        return RestoreTarget.run(
+                connection,
+                "The znodes written so far remain. " + REPEAT,
+                session -> new Run(file, options, mapping, session)
+                        .restore(summary, missing, formatWarnings, lostMargins));
     }
 
     /** Refuses ancestors that would expose the subtree, or whose ACLs would keep this session from restoring it. */

@@ -55,8 +55,10 @@ final class MemberMonitor {
         this.options = options;
         this.listener = listener;
         this.servers = new ServerAddresses(options.servers());
-        this.network = new SocketNetwork(options.memberTls(), TIMEOUT_MILLIS, address -> servers.listed(address)
-                .host());
+        this.network = new SocketNetwork(
+                options.memberTls(),
+                TIMEOUT_MILLIS,
+                address -> servers.listed(address).host());
         this.collector = new StatusCollector(
                 network,
                 MembershipLookup.NONE,

@@ -19,7 +19,7 @@ final class JaninoConditions extends JoranConfigurator {
     @Override
     protected void addModelHandlerAssociations(DefaultProcessor processor) {
         super.addModelHandlerAssociations(processor);
-        processor.addHandler(IfModel.class, (context, unused) -> new ConditionHandler(context));
+        processor.addHandler(IfModel.class, (context, _) -> new ConditionHandler(context));
     }
 
     private static final class ConditionHandler extends IfModelHandler {

@@ -28,8 +28,7 @@ record Libraries(RepositorySystem system, RepositorySystemSession session, List<
         Artifact wanted = new DefaultArtifact(group, artifact, type, version);
         return system.resolveArtifact(session, new ArtifactRequest(wanted, repositories, "zookit"))
                 .getArtifact()
-                .getFile()
-                .toPath();
+                .getPath();
     }
 
     /**
@@ -44,7 +43,7 @@ record Libraries(RepositorySystem system, RepositorySystemSession session, List<
         Files.createDirectories(directory);
         for (ArtifactResult result : system.resolveDependencies(session, new DependencyRequest(wanted, null))
                 .getArtifactResults()) {
-            Path file = result.getArtifact().getFile().toPath();
+            Path file = result.getArtifact().getPath();
             Path copy = directory.resolve(file.getFileName());
             // Artifacts of different groups may have the same file name.
             Files.copy(

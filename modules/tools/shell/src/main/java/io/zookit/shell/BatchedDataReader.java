@@ -66,7 +66,7 @@ final class BatchedDataReader {
             return;
         }
         CompletableFuture<List<DataTogether.Part>> batch = parts;
-        var unused = client.getTogether(paths).whenComplete((response, failure) -> {
+        var _ = client.getTogether(paths).whenComplete((response, failure) -> {
             if (failure != null) {
                 disabled = true;
             }

@@ -109,7 +109,7 @@ final class InteractiveLoop {
         } finally {
             terminal.handle(Signal.INT, before);
             // Clear an interrupt that arrived after the command had finished.
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
     }
 

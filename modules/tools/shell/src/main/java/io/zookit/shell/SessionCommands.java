@@ -44,7 +44,7 @@ final class SessionCommands {
         List<String> operands = arguments.operands();
         String secret = operands.size() > 1 ? operands.get(1) : "";
         // Rejected credentials end the session, which is printed as an event.
-        var unused = shell.client()
+        var _ = shell.client()
                 .authenticate(operands.get(0), secret.getBytes(StandardCharsets.UTF_8))
                 .whenComplete((accepted, failure) -> {
                     if (failure instanceof ClientException known && known.code() == ErrorCode.CONNECTION_LOSS) {

@@ -374,7 +374,7 @@ final class Shell implements AutoCloseable {
         int colon = credentials.indexOf(':');
         if (colon > 0) {
             // Rejected credentials end the session, so the next request reports the failure.
-            var unused = session.authenticate(
+            var _ = session.authenticate(
                     credentials.substring(0, colon),
                     credentials.substring(colon + 1).getBytes(StandardCharsets.UTF_8));
         } else if (!credentials.isEmpty()) {

@@ -230,7 +230,7 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
             if (++count > PREFETCH_ZNODES || bytes > PREFETCH_BYTES || prefetchedChars >= PREFETCH_CHARS) {
                 break;
             }
-            var unused = request(znode);
+            var _ = request(znode);
         }
         batches.flush();
         return response;

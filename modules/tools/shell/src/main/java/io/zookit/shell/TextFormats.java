@@ -19,11 +19,6 @@ import java.util.List;
  * and writes raw data.
  */
 final class TextFormats {
-    /**
-     * Matches the scheme that starts an ACL entry. Leading spaces match too, so that an entry after a comma and a space
-     * is rejected as malformed instead of becoming part of the preceding x509 subject.
-     */
-
     /** The file name that means standard input or output. */
     private static final String STANDARD = "-";
 

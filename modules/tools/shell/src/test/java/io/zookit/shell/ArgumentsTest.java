@@ -45,8 +45,9 @@ class ArgumentsTest {
     }
 
     private static void assertFailure(String expected, String... words) {
-        String message = assertThrows(CommandException.class, () -> Arguments.of(SET, List.of(words))
-                        .number("v", -1))
+        String message = assertThrows(
+                        CommandException.class,
+                        () -> Arguments.of(SET, List.of(words)).number("v", -1))
                 .getMessage();
         assertTrue(message.contains(expected), message);
     }

@@ -77,7 +77,8 @@ final class SigningKeys implements Lifecycle {
         originMillis = context.clock().monotonicMillis();
         JWKSetSource<SecurityContext> limited = new RateLimitedJWKSetSource<>(source, PAUSE_MILLIS, null);
         reads = new CachingJWKSetSource<SecurityContext>(limited, refreshMillis, PAUSE_MILLIS, this::onEvent) {
-            /** Logins wait only during the first second of a read, so that a slow issuer cannot occupy all authentication threads. */
+            // Logins wait only during the first second of a read, so that a slow issuer cannot occupy all
+            // authentication threads.
             @Override
             public long getCacheRefreshTimeout() {
                 return readStartMillis + PAUSE_MILLIS - nowMillis();

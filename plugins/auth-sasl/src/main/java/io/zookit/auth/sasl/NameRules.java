@@ -111,7 +111,7 @@ final class NameRules {
         try {
             // Prefix an empty alternative, so that the pattern matches the empty string and the replacement is
             // evaluated. The capturing groups stay the same.
-            var unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
+            var _ = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
         } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw new IllegalArgumentException(
                     "\"" + to + "\" is not a valid replacement: " + invalid.getMessage(), invalid);

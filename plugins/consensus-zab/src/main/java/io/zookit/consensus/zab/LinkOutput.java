@@ -62,14 +62,13 @@ final class LinkOutput {
 
     /** Returns the payload size of a packet, excluding its header. */
     static int bytes(QuorumMessage message) {
-        if (message instanceof QuorumMessage.Proposal proposal) {
-            return proposal.txn().length;
-        } else if (message instanceof QuorumMessage.Inform inform) {
-            return inform.txn().length;
-        } else if (message instanceof QuorumMessage.InformAndActivate inform) {
-            return inform.txn().length;
-        }
-        return message instanceof QuorumMessage.Request request ? request.body().length : 0;
+        return switch (message) {
+            case QuorumMessage.Proposal proposal -> proposal.txn().length;
+            case QuorumMessage.Inform inform -> inform.txn().length;
+            case QuorumMessage.InformAndActivate inform -> inform.txn().length;
+            case QuorumMessage.Request request -> request.body().length;
+            default -> 0;
+        };
     }
 
     /** Returns the number of queued packets. */

@@ -58,7 +58,7 @@ final class NonBlockingChannel implements Closeable {
     /** Returns a blocking input stream. */
     InputStream input() {
         return new InputStream() {
-            /** Whether the last read drained the socket, in which case the next one selects before it reads. */
+            // Whether the last read drained the socket, in which case the next one selects before it reads.
             private boolean drained;
 
             @Override

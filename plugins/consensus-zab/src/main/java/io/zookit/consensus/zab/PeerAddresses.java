@@ -86,8 +86,10 @@ final class PeerAddresses {
 
     private static void addHosts(Set<String> hosts, @Nullable Membership membership) {
         if (membership != null) {
-            membership.members().values().forEach(member -> member.addresses()
-                    .forEach(address -> hosts.add(address.host())));
+            membership
+                    .members()
+                    .values()
+                    .forEach(member -> member.addresses().forEach(address -> hosts.add(address.host())));
         }
     }
 

@@ -63,7 +63,7 @@ final class PeerResolver {
     /** Resolves a host only to learn its address. Blocks. */
     void refresh(String host) {
         try {
-            var unused = resolve(host);
+            var _ = resolve(host);
         } catch (UnknownHostException unresolved) {
             LOG.debug("Cannot resolve {} yet", host);
         }

@@ -405,8 +405,8 @@ class DamageSweepTest {
 
     /** Runs an action before each call of a disk and of its files. */
     private static <T> T interleaved(Class<T> type, T target, Runnable action) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     action.run();
                     try {
                         Object result = method.invoke(target, arguments);

@@ -21,21 +21,20 @@ final class BindFailure {
 
     /** Returns the error message, with the cause and a remedy. */
     static String message(InetSocketAddress address, Throwable reason) {
-        String explanation =
-                switch (cause(address)) {
-                    case UNRESOLVED_HOST ->
-                        "the host name cannot be resolved. Correct clientPortAddress or the DNS configuration.";
-                    case FOREIGN_HOST ->
-                        "the address does not belong to this machine. Correct clientPortAddress, or remove the setting to"
-                                + " listen on all addresses.";
-                    case PORT ->
-                        address.getPort() < UNPRIVILEGED_PORT_MIN
-                                ? reason.getMessage()
-                                        + ". Choose a port above 1023, or grant the permission to bind privileged ports."
-                                : "the port is in use. Stop the process that listens there, or choose another port ("
-                                        + reason.getMessage() + ").";
-                    case UNKNOWN -> reason.getMessage() + ". Check clientPort and clientPortAddress.";
-                };
+        String explanation = switch (cause(address)) {
+            case UNRESOLVED_HOST ->
+                "the host name cannot be resolved. Correct clientPortAddress or the DNS configuration.";
+            case FOREIGN_HOST ->
+                "the address does not belong to this machine. Correct clientPortAddress, or remove the setting to"
+                        + " listen on all addresses.";
+            case PORT ->
+                address.getPort() < UNPRIVILEGED_PORT_MIN
+                        ? reason.getMessage()
+                                + ". Choose a port above 1023, or grant the permission to bind privileged ports."
+                        : "the port is in use. Stop the process that listens there, or choose another port ("
+                                + reason.getMessage() + ").";
+            case UNKNOWN -> reason.getMessage() + ". Check clientPort and clientPortAddress.";
+        };
         return "Cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + explanation;
     }
 

@@ -62,7 +62,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
             opened.open(receivers);
         } else {
             // The peer has already disconnected.
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 
@@ -102,7 +102,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         if (connection == null) {
-            var unused = context.close();
+            var _ = context.close();
         } else if (failure.getCause() instanceof SSLException) {
             // Close gracefully, so that the pending TLS alert reaches the client.
             connection.close();

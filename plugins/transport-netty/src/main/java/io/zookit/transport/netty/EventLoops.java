@@ -114,7 +114,7 @@ final class EventLoops {
 
     /** Stops the event loops and waits a bounded time for each thread. */
     void end(long timeoutMillis) throws InterruptedException {
-        var unused = group.shutdownGracefully(0, timeoutMillis, TimeUnit.MILLISECONDS);
+        var _ = group.shutdownGracefully(0, timeoutMillis, TimeUnit.MILLISECONDS);
         boolean ended = group.awaitTermination(timeoutMillis + 1000, TimeUnit.MILLISECONDS);
         for (Thread thread : started) {
             thread.join(1000);

@@ -151,7 +151,7 @@ final class LoopCycleEnd implements Runnable, Executor {
     private void scheduleCheck() {
         if ((inboundBudget.isWaitedFor() || responseBudget.isWaitedFor()) && !checkScheduled) {
             checkScheduled = true;
-            var unused = loop.schedule(this::checkBudget, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = loop.schedule(this::checkBudget, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -199,7 +199,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     void enableTls(TlsState state) {
         expectHandshake(true);
         tls = state;
-        var unused = context.channel().closeFuture().addListener(future -> {
+        var _ = context.channel().closeFuture().addListener(future -> {
             if (outbound && state.isHandshaking()) {
                 // The TLS handler would close its engine, and so wait for a task that may be blocked on a revocation
                 // check.
@@ -467,7 +467,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             if (tls == null) {
                 // With half-closure disabled, the end of the peer's input closes the channel.
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
-                var unused = channel.shutdownOutput();
+                var _ = channel.shutdownOutput();
             } else {
                 tls.endOutput(channel);
             }
@@ -507,7 +507,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         // Close from the first handler, which bypasses the close handling of the TLS handlers.
         ChannelHandlerContext first = context.pipeline().firstContext();
         if (first != null) {
-            var unused = first.close();
+            var _ = first.close();
         }
     }
 

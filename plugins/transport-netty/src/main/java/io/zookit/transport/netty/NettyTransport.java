@@ -166,7 +166,7 @@ final class NettyTransport implements Transport {
         Encryption current = encryption;
         if (current != null && !monitorsKeyFiles) {
             monitorsKeyFiles = true;
-            var unused = group.first()
+            var _ = group.first()
                     .scheduleAtFixedRate(
                             () -> current.checkFiles(settings.certReload(), () -> closeRevoked(current.tls())),
                             ServerTls.REFRESH_MILLIS,
@@ -220,7 +220,7 @@ final class NettyTransport implements Transport {
         if (group == null || cycle == null) {
             throw new IllegalStateException("Cannot connect through a transport that is not listening");
         }
-        var unused = new Bootstrap()
+        var _ = new Bootstrap()
                 .group(group.first())
                 .channel(group.channelType())
                 .disableResolver()
@@ -251,7 +251,7 @@ final class NettyTransport implements Transport {
             if (group.first().inEventLoop()) {
                 // Netty would run an ordinary task before it reads and writes again, for as long as tasks add further
                 // ones.
-                var unused = group.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
+                var _ = group.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
             } else {
                 group.first().execute(this::runOldestTask);
             }

@@ -68,11 +68,11 @@ final class OutboundInitializer extends ChannelInboundHandlerAdapter {
     /** {@link #activate} reports the closed channel. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        var unused = context.close();
+        var _ = context.close();
     }
 
     private void fail(ChannelHandlerContext context, Throwable failure) {
-        var unused = context.close();
+        var _ = context.close();
         failed.accept(failure);
     }
 

@@ -96,7 +96,7 @@ final class OutboundQueue {
         }
         while (chunk != null) {
             if (chunk.isDirect()) {
-                var unused = context.write(
+                var _ = context.write(
                         chunk, new WrittenPromise(context, chunk.readableBytes(), false, null).addListener(written));
                 chunk = own.poll();
             } else {
@@ -104,7 +104,7 @@ final class OutboundQueue {
                 for (; chunk != null && !chunk.isDirect(); chunk = own.poll()) {
                     region.add(chunk);
                 }
-                var unused = context.write(region, new WrittenPromise(context, 0, true, region).addListener(written));
+                var _ = context.write(region, new WrittenPromise(context, 0, true, region).addListener(written));
             }
         }
         context.flush();

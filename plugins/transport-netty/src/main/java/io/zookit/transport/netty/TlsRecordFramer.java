@@ -179,7 +179,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         tlsState = new TlsState();
         records = new InboundBuffer(new Records(), handlerContext.alloc());
         connection.enableTls(tlsState);
-        var unused = handlerContext.channel().closeFuture().addListener(closed -> abortHandshake());
+        var _ = handlerContext.channel().closeFuture().addListener(closed -> abortHandshake());
     }
 
     /** Consumes complete records and leaves the remaining bytes. */
@@ -329,7 +329,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             reject(connection, HandshakeFailure.reason(failure));
         }
         if (step.output().hasRemaining()) {
-            var unused = handlerContext.writeAndFlush(Unpooled.wrappedBuffer(step.output()));
+            var _ = handlerContext.writeAndFlush(Unpooled.wrappedBuffer(step.output()));
         }
         // A failed write may have closed the channel.
         if (handshake == null || connection.isClosing()) {
@@ -376,7 +376,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext handlerContext, Object event) {
         if (event instanceof ChannelInputShutdownEvent && cancelHandshake()) {
-            var unused = handlerContext.close();
+            var _ = handlerContext.close();
         } else if (event instanceof ChannelInputShutdownEvent) {
             // Hold the event until the bytes received before it have been delivered.
             pendingShutdownEvent = event;
@@ -407,7 +407,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     public void close(ChannelHandlerContext handlerContext, ChannelPromise promise) {
         NettyConnection connection = connectionHandler.connection();
         if (connection == null) {
-            var unused = handlerContext.close(promise);
+            var _ = handlerContext.close(promise);
         } else {
             connection.close();
             promise.trySuccess();

@@ -151,7 +151,7 @@ final class TlsState {
                 && region == null
                 && !Objects.requireNonNull(handler).engine().getUseClientMode()) {
             // If this write fails, so does the next one.
-            var unused = context.write(part.readRetainedSlice(length - 1));
+            var _ = context.write(part.readRetainedSlice(length - 1));
         }
         return context.writeAndFlush(
                 part, new OutboundQueue.WrittenPromise(context, length, unchanging, null).addListener(written));
@@ -166,14 +166,14 @@ final class TlsState {
             var unusedEnd = channel.shutdownOutput();
             return;
         }
-        var unused = handler.closeOutbound().addListener(sent -> {
+        var _ = handler.closeOutbound().addListener(sent -> {
             var unusedEnd = channel.shutdownOutput();
         });
     }
 
     /** Sends the TLS close notification on a connection that is about to be closed. */
     void sendCloseNotify() {
-        var unused = Objects.requireNonNull(handler).closeOutbound();
+        var _ = Objects.requireNonNull(handler).closeOutbound();
     }
 
     /** Releases the partially written {@link ImmutableRegion}, if there is one. */

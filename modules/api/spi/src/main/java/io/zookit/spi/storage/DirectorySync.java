@@ -57,7 +57,7 @@ public interface DirectorySync {
                 Files.getFileAttributeView(Path.of("/proc/version"), UserDefinedFileAttributeView.class);
         try {
             if (attributes != null) {
-                var unused = attributes.size("probe");
+                var _ = attributes.size("probe");
             }
             return false;
         } catch (IOException unsupported) {

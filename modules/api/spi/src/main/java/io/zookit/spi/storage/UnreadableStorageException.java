@@ -47,7 +47,7 @@ public final class UnreadableStorageException extends StorageException {
     /** Compares a text with that of a harmless call that fails with EIO on Linux: a read at the null address. */
     private static boolean hasTranslatedError(String text) {
         try (InputStream memory = Files.newInputStream(Path.of("/proc/self/mem"))) {
-            var unused = memory.read();
+            var _ = memory.read();
             return false;
         } catch (IOException probe) {
             return isFailedRead(probe) && text.contains(String.valueOf(probe.getMessage()));

@@ -122,8 +122,7 @@ public final class PluginMetrics {
         for (Measured measured : all) {
             double number = measured.value();
             if (!Double.isNaN(number)) {
-                now.computeIfAbsent(measured.metric(), unused -> new ArrayList<>())
-                        .add(number);
+                now.computeIfAbsent(measured.metric(), _ -> new ArrayList<>()).add(number);
             }
         }
         return now;

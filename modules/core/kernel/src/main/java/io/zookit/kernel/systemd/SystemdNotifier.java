@@ -43,7 +43,7 @@ public final class SystemdNotifier {
         if (enabled) {
             // Logging may not be configured yet. notifyReady reports a lasting failure.
             Runnable extension = () -> {
-                var unused = send(EXTENSION, EXTENSION);
+                var _ = send(EXTENSION, EXTENSION);
             };
             threads.newThread(() -> extendTimeout(extension, EXTENSION_INTERVAL_SECONDS))
                     .start();
@@ -54,8 +54,11 @@ public final class SystemdNotifier {
     public void notifyReady() {
         ready.countDown();
         if (enabled) {
-            send("--ready", "READY=1").ifPresent(failure -> LoggerFactory.getLogger(SystemdNotifier.class)
-                    .warn("Cannot notify systemd of the startup: {}. A unit with Type=notify will time out", failure));
+            send("--ready", "READY=1")
+                    .ifPresent(failure -> LoggerFactory.getLogger(SystemdNotifier.class)
+                            .warn(
+                                    "Cannot notify systemd of the startup: {}. A unit with Type=notify will time out",
+                                    failure));
         }
     }
 

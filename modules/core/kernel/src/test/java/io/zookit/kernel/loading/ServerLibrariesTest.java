@@ -19,8 +19,9 @@ class ServerLibrariesTest {
             new JarOutputStream(Files.newOutputStream(lib.resolve(name)), new Manifest()).close();
         }
         ServerLibraries libraries = new ServerLibraries(Optional.of(lib));
-        assertEquals(Optional.of("driver@1.10"), libraries.find("driver").map(module -> module.descriptor()
-                .toNameAndVersion()));
+        assertEquals(
+                Optional.of("driver@1.10"),
+                libraries.find("driver").map(module -> module.descriptor().toNameAndVersion()));
         assertEquals(Optional.empty(), libraries.find("absent"));
     }
 }

@@ -106,7 +106,7 @@ public final class ChunkedResult {
         Map<Object, List<Object>> map = new LinkedHashMap<>();
         for (Object piece : taken) {
             Map.Entry<?, ?> entry = (Map.Entry<?, ?>) piece;
-            map.computeIfAbsent(entry.getKey(), unused -> new ArrayList<>()).addAll((List<?>) entry.getValue());
+            map.computeIfAbsent(entry.getKey(), _ -> new ArrayList<>()).addAll((List<?>) entry.getValue());
         }
         return map;
     }

@@ -29,8 +29,11 @@ public final class FourLetterCommands {
         }
         // zkTool.sh status and the other members need this command, so the whitelist only decides on its details.
         boolean trusted = allowed.test(MemberStatus.COMMAND);
-        byCode.put(code(MemberStatus.COMMAND), always(MemberStatus.COMMAND, facts -> facts.memberStatus(trusted)
-                .format()));
+        byCode.put(
+                code(MemberStatus.COMMAND),
+                always(
+                        MemberStatus.COMMAND,
+                        facts -> facts.memberStatus(trusted).format()));
     }
 
     private List<FourLetterCommand> commands() {

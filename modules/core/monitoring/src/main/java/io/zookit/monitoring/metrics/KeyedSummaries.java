@@ -31,7 +31,7 @@ public final class KeyedSummaries {
         if (known != null) {
             return known;
         }
-        return now.byKey.computeIfAbsent(now.byKey.size() < KEYS_MAX ? key : OTHERS, unused -> new Summary(now.resets));
+        return now.byKey.computeIfAbsent(now.byKey.size() < KEYS_MAX ? key : OTHERS, _ -> new Summary(now.resets));
     }
 
     /** Discards all values and keys. Must not be called by two threads concurrently. */

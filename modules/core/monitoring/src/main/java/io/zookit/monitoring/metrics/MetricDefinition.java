@@ -44,13 +44,12 @@ record MetricDefinition(
                 default -> throw new IllegalArgumentException("unknown word " + words[i] + ": " + line);
             }
         }
-        Metric.Type type =
-                switch (words[0]) {
-                    case "gauge" -> Metric.Type.GAUGE;
-                    case "counter" -> Metric.Type.COUNTER;
-                    case "summary" -> Metric.Type.SUMMARY;
-                    default -> throw new IllegalArgumentException("unknown type " + words[0] + ": " + line);
-                };
+        Metric.Type type = switch (words[0]) {
+            case "gauge" -> Metric.Type.GAUGE;
+            case "counter" -> Metric.Type.COUNTER;
+            case "summary" -> Metric.Type.SUMMARY;
+            default -> throw new IllegalArgumentException("unknown type " + words[0] + ": " + line);
+        };
         return new MetricDefinition(parts[1], type, percentiles, keyed, optional, least, parts[2]);
     }
 }

@@ -28,17 +28,17 @@ public final class MetricRegistry {
 
     /** Returns the counter with this name, which {@link #reset} clears. */
     public Counter counter(String name) {
-        return counters.computeIfAbsent(name, unused -> new Counter());
+        return counters.computeIfAbsent(name, _ -> new Counter());
     }
 
     /** Returns the summary with this name, which {@link #reset} clears. Only one thread may add values to it. */
     public Summary summary(String name) {
-        return summaries.computeIfAbsent(name, unused -> new Summary());
+        return summaries.computeIfAbsent(name, _ -> new Summary());
     }
 
     /** Like {@link #summary}, for values that are added in nanoseconds and reported in milliseconds. */
     public Summary summaryOfNanos(String name) {
-        return summaries.computeIfAbsent(name, unused -> Summary.ofNanos());
+        return summaries.computeIfAbsent(name, _ -> Summary.ofNanos());
     }
 
     /** Registers a value that is read at each export, and is not reset. */

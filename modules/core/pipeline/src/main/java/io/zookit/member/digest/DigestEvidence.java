@@ -23,8 +23,9 @@ record DigestEvidence(Member self, List<Member> others, Predicate<Set<Long>> isQ
     record Member(long id, boolean voter, NavigableMap<Long, Long> samples, long mismatchZxid, boolean unconfirmed) {
         /** Returns whether the two members have different digests at a zxid that both have sampled. */
         boolean conflictsWith(Member other) {
-            return samples.entrySet().stream().anyMatch(sample -> !sample.getValue()
-                    .equals(other.samples.getOrDefault(sample.getKey(), sample.getValue())));
+            return samples.entrySet().stream()
+                    .anyMatch(sample ->
+                            !sample.getValue().equals(other.samples.getOrDefault(sample.getKey(), sample.getValue())));
         }
 
         boolean has(long zxid, long digest) {

@@ -34,7 +34,7 @@ final class OrphanedWrites {
             return;
         }
         bySession
-                .computeIfAbsent(connection.sessionId(), unused -> new ArrayDeque<>())
+                .computeIfAbsent(connection.sessionId(), _ -> new ArrayDeque<>())
                 .addAll(connection.forwardedWrites());
         if (bySession.size() > SESSIONS_MAX) {
             Iterator<ArrayDeque<InFlight.Write>> oldest = bySession.values().iterator();

@@ -123,26 +123,22 @@ public final class LeaderRequestHandler {
     }
 
     private void process(LearnerRequest request) {
-        if (request instanceof Write write) {
-            prepareWrite(write.learner(), write.request());
-        } else if (request instanceof Dropped write) {
-            boolean isOwner = owners.claim(write.learner(), write.sessionId());
-            prepare.reject(
-                    write.sessionId(), write.cxid(), isOwner ? prepare.capacityError() : ErrorCode.SESSION_MOVED);
-        } else if (request instanceof Sync sync) {
-            server.ensemble().handle(new ConsensusEvent.Sync(sync.learner()));
-        } else if (request instanceof CreateSession create) {
-            propose.propose(
-                    propose.nextHeader(create.sessionId(), create.cxid()),
-                    owners.createFor(create.learner(), create.sessionId(), create.timeoutMillis()));
-        } else if (request instanceof Move move) {
-            owners.move(move.learner(), move.move());
-        } else if (request instanceof Revalidation check) {
-            owners.revalidate(check.learner(), check.sessionId(), check.timeoutMillis());
-        } else if (request instanceof Malformed malformed) {
-            prepare.reject(malformed.sessionId(), malformed.cxid(), malformed.error());
-        } else {
-            throw new IllegalStateException("unhandled request: " + request);
+        switch (request) {
+            case Write write -> prepareWrite(write.learner(), write.request());
+            case Dropped write -> {
+                boolean isOwner = owners.claim(write.learner(), write.sessionId());
+                prepare.reject(
+                        write.sessionId(), write.cxid(), isOwner ? prepare.capacityError() : ErrorCode.SESSION_MOVED);
+            }
+            case Sync sync -> server.ensemble().handle(new ConsensusEvent.Sync(sync.learner()));
+            case CreateSession create ->
+                propose.propose(
+                        propose.nextHeader(create.sessionId(), create.cxid()),
+                        owners.createFor(create.learner(), create.sessionId(), create.timeoutMillis()));
+            case Move move -> owners.move(move.learner(), move.move());
+            case Revalidation check -> owners.revalidate(check.learner(), check.sessionId(), check.timeoutMillis());
+            case Malformed malformed -> prepare.reject(malformed.sessionId(), malformed.cxid(), malformed.error());
+            default -> throw new IllegalStateException("unhandled request: " + request);
         }
     }
 

@@ -73,8 +73,7 @@ public final class AuthLog {
     }
 
     private void log(String kind, int linesAMinute, String line) {
-        long left = budgets.computeIfAbsent(kind, unused -> new Budget(linesAMinute))
-                .take(clock.monotonicMillis());
+        long left = budgets.computeIfAbsent(kind, _ -> new Budget(linesAMinute)).take(clock.monotonicMillis());
         if (left >= 0) {
             lines.accept(left == 0 ? line : line + " (" + left + " similar messages were suppressed)");
         }

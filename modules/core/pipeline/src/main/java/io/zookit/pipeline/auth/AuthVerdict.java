@@ -52,7 +52,7 @@ public record AuthVerdict(
                 () -> false,
                 List.of(),
                 null,
-                unused -> {},
+                _ -> {},
                 null);
     }
 

@@ -111,6 +111,11 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    @Override
     public Connection transport() {
         return transport;
     }
@@ -411,7 +416,7 @@ public final class ClientConnection implements Caller, CommandClient {
         if (closed && memory.requestBytes() == 0) {
             authInfo = null;
             heldEvents = null;
-            var unused = protocol.end(Closure.FINAL, "the connection is closed");
+            var _ = protocol.end(Closure.FINAL, "the connection is closed");
             account.chargeIdentities(memory, 0);
         }
     }

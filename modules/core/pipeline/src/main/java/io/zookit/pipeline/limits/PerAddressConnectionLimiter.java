@@ -70,7 +70,7 @@ public final class PerAddressConnectionLimiter {
     }
 
     private void change(InetAddress address, int opened, int ended) {
-        counts.computeIfPresent(address, (unused, count) -> {
+        counts.computeIfPresent(address, (_, count) -> {
             Count now = count.plus(opened, ended);
             return now.equals(Count.NONE) ? null : now;
         });

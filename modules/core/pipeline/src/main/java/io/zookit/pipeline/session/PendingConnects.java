@@ -19,7 +19,7 @@ public final class PendingConnects {
     public PendingConnects() {}
 
     public void add(long sessionId, Connect connect) {
-        bySession.computeIfAbsent(sessionId, unused -> new ArrayList<>(1)).add(connect);
+        bySession.computeIfAbsent(sessionId, _ -> new ArrayList<>(1)).add(connect);
     }
 
     /** Returns the waiting requests of a session, oldest first. */

@@ -191,7 +191,7 @@ public final class DataReplacement {
             }
         }
         List<Path> snapshotsFirst = old.stream()
-                .sorted(Comparator.comparing(path -> roots.indexOf(path.resolveSibling(""))))
+                .sorted(Comparator.comparingInt(path -> roots.indexOf(path.resolveSibling(""))))
                 .toList();
         return move(new ReplacementJournal("", name, 0, snapshotsFirst, keptValues));
     }

@@ -51,7 +51,7 @@ public final class OpenData implements AutoCloseable {
                 inspected = new InspectedData(files, options);
             }
             if (access == Access.INTACT) {
-                var unused = storage();
+                var _ = storage();
             }
         } catch (RuntimeException failure) {
             close();

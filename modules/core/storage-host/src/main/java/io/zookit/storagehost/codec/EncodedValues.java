@@ -128,12 +128,11 @@ final class EncodedValues implements ValueStore {
         if (head == null) {
             return null;
         }
-        byte[] overflow =
-                switch (head.length == 0 ? 0 : head[0]) {
-                    case NO_SLOT -> new byte[0];
-                    case 'A', 'B' -> stored.get(overflowPrefix + (char) head[0] + name);
-                    default -> null;
-                };
+        byte[] overflow = switch (head.length == 0 ? 0 : head[0]) {
+            case NO_SLOT -> new byte[0];
+            case 'A', 'B' -> stored.get(overflowPrefix + (char) head[0] + name);
+            default -> null;
+        };
         if (overflow == null) {
             throw coding.corrupt("the value " + name, "it is incomplete or not encoded", null);
         }

@@ -59,7 +59,7 @@ final class FramedSnapshots implements SnapshotStore {
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             repairs.add(corrupt.getMessage() + "; an unfinished snapshot is treated as a corrupt one");
         }
-        var unused = refreshListing();
+        var _ = refreshListing();
     }
 
     /** Deletes a snapshot that was interrupted. */
@@ -231,7 +231,7 @@ final class FramedSnapshots implements SnapshotStore {
             blobs.sync(blob.name());
             markUnfinished("");
             ended = true;
-            var unused = refreshListing();
+            var _ = refreshListing();
             deleteBefore(blob.zxid(), blob.millis());
         }
 

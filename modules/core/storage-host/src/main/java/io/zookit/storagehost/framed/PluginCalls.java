@@ -55,7 +55,7 @@ record PluginCalls(
 
     /** Makes a call that may write, so that only the engine can declare damage. Unlike {@link #write}, it does not record it. */
     void run(String attempt, Action action) {
-        var unused = call(attempt, false, () -> {
+        var _ = call(attempt, false, () -> {
             action.run();
             return true;
         });

@@ -42,7 +42,7 @@ final class SegmentTruncation {
                             + " has lost an unacknowledged write during the startup. Start the server again",
                     null);
         }
-        var unused = replaceFrame(blobs, segment, offset, records);
+        var _ = replaceFrame(blobs, segment, offset, records);
     }
 
     private static long replaceFrame(Blobs blobs, LogSegment segment, long offset, ByteBuffer records) {

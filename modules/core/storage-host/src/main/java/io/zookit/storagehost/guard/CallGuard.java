@@ -94,7 +94,7 @@ public final class CallGuard {
 
     /** Closes a resource once. If the storage is closing, {@link #close} does that instead. */
     void release(Object wrapper) {
-        var unused = callIfOpen(() -> {
+        var _ = callIfOpen(() -> {
             Optional.ofNullable(resources.remove(wrapper)).ifPresent(Runnable::run);
             return true;
         });

@@ -138,12 +138,14 @@ class FramedStorageTest {
         try (Storage storage = blobStore.framed()) {
             assertThrows(CorruptStorageException.class, storage::open);
             StorageArchive archive = storage.archive().orElseThrow();
-            assertThrows(CorruptStorageException.class, () -> archive.segments().forEach(segment -> {
-                LogReader reader = archive.read(segment).orElseThrow();
-                while (reader.next()) {
-                    read.add(reader.zxid());
-                }
-            }));
+            assertThrows(
+                    CorruptStorageException.class,
+                    () -> archive.segments().forEach(segment -> {
+                        LogReader reader = archive.read(segment).orElseThrow();
+                        while (reader.next()) {
+                            read.add(reader.zxid());
+                        }
+                    }));
         }
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L), read);
     }

@@ -31,8 +31,8 @@ class GuardedStorageTest {
 
     /** Records each call when it ends. A sync blocks, and a snapshot has no end. */
     private <T> T recording(Class<T> type) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     if (method.getName().equals("sync")) {
                         entered.release();
                         proceed.acquire();

@@ -70,8 +70,10 @@ public abstract class ListedSnapshots extends SnapshotsOnDisk {
         if (names.size() <= OldFiles.FEW) {
             names.clear();
             newestFirst = null;
-            files.forEach(ZxidFiles.SNAPSHOT, (name, zxid) -> names.computeIfAbsent(zxid, unused -> new ArrayList<>(1))
-                    .add(name));
+            files.forEach(
+                    ZxidFiles.SNAPSHOT,
+                    (name, zxid) ->
+                            names.computeIfAbsent(zxid, _ -> new ArrayList<>(1)).add(name));
         }
         addExpected();
     }

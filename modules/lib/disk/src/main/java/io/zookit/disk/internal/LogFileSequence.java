@@ -54,7 +54,8 @@ public record LogFileSequence<F extends LogOnDisk.Metadata>(
     public void dropPurged(F missing, NoSuchFileException cause) {
         List<F> all = files.get();
         if (all.contains(missing)) {
-            if (!PurgedFiles.wasPurged(disk, all.stream().map(F::path).toList(), missing.path())) {
+            if (!PurgedFiles.wasPurged(
+                    disk, all.stream().map(LogOnDisk.Metadata::path).toList(), missing.path())) {
                 throw new CorruptStorageException(missing.path() + " is missing", cause);
             }
             whenPurged.accept(newestPurged(all, missing));

@@ -48,14 +48,13 @@ public final class ResponseChecker {
 
     /** Records a watch event. */
     public void notified(JuteReader body) {
-        Change.Kind kind =
-                switch (body.readInt()) {
-                    case 1 -> Change.Kind.CREATED;
-                    case 2 -> Change.Kind.DELETED;
-                    case 3 -> Change.Kind.DATA_CHANGED;
-                    case 4 -> Change.Kind.CHILDREN_CHANGED;
-                    default -> throw new WireFormatException("unknown event type");
-                };
+        Change.Kind kind = switch (body.readInt()) {
+            case 1 -> Change.Kind.CREATED;
+            case 2 -> Change.Kind.DELETED;
+            case 3 -> Change.Kind.DATA_CHANGED;
+            case 4 -> Change.Kind.CHILDREN_CHANGED;
+            default -> throw new WireFormatException("unknown event type");
+        };
         body.readInt();
         events.add(new Change(kind, body.readRequiredString()));
     }

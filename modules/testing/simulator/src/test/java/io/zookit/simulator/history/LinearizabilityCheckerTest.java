@@ -174,13 +174,12 @@ class LinearizabilityCheckerTest {
         long instant = 100;
         for (int i = 0; i < 300; i++) {
             instant += 10;
-            Question question =
-                    switch (random.nextInt(5)) {
-                        case 0 -> create("v" + i);
-                        case 1 -> new Question.Delete(-1);
-                        case 2, 3 -> set("v" + i);
-                        default -> read();
-                    };
+            Question question = switch (random.nextInt(5)) {
+                case 0 -> create("v" + i);
+                case 1 -> new Question.Delete(-1);
+                case 2, 3 -> set("v" + i);
+                default -> read();
+            };
             long begin = instant - random.nextInt(60);
             boolean answered = random.nextInt(20) != 0;
             boolean takesEffect = answered || random.nextBoolean();

@@ -86,8 +86,9 @@ public final class Main extends ToolCommand {
         PluginList list = PluginList.read(listFile, parts.names());
         if (zookitVersion != null) {
             for (PluginList.Entry entry : list.plugins()) {
-                entry.artifact(zookitVersion).ifPresent(artifact -> out().println(
-                                "artifact " + entry.line() + " " + entry.name() + " " + artifact));
+                entry.artifact(zookitVersion)
+                        .ifPresent(artifact ->
+                                out().println("artifact " + entry.line() + " " + entry.name() + " " + artifact));
             }
             return ExitCodes.NORMAL;
         }

@@ -22,7 +22,7 @@ final class SnapshotRequest {
         try {
             request.submitToReclaim();
             if (!ends(request::isWaiting, ACCEPT_SECONDS) && request.withdraw()) {
-                var unused = request.takeReclaimOption();
+                var _ = request.takeReclaimOption();
                 return Optional.of("no server responded within " + ACCEPT_SECONDS
                         + " seconds. Start the server and repeat the command");
             }

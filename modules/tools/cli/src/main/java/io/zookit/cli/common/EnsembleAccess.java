@@ -120,7 +120,7 @@ public final class EnsembleAccess {
         }
         CompletableFuture<WriteCheck.Result> result = new CompletableFuture<>();
         try (Client client = connect(List.of(server), why -> result.complete(WriteCheck.Result.NOT_CHECKED))) {
-            var unused = client.multi(List.of(new Change.Check(ZnodePath.ZOOKEEPER, Client.ANY_VERSION)))
+            var _ = client.multi(List.of(new Change.Check(ZnodePath.ZOOKEEPER, Client.ANY_VERSION)))
                     .whenComplete((done, failure) -> result.complete(
                             failure == null ? WriteCheck.Result.COMPLETED : WriteCheck.Result.NOT_CHECKED));
             WriteCheck.Result found = result.completeOnTimeout(

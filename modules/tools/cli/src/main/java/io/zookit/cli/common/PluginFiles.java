@@ -56,7 +56,7 @@ public final class PluginFiles {
                 Path copy = target.resolve(source.relativize(file).toString());
                 if (!Files.isDirectory(copy)) {
                     // The copy has the permissions of the source, which may be read-only.
-                    var unused = Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING)
+                    var _ = Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING)
                             .toFile()
                             .setWritable(true);
                 }

@@ -44,8 +44,9 @@ final class ListenAddressCheck {
                                                     + "). Correct clientPortAddress, secureClientPortAddress or this server's server.N entry.")));
         }
         if (self != null && !EnsembleKey.QUORUM_LISTEN_ON_ALL_IPS.flag(config)) {
-            self.addresses().forEach(address -> checkMemberHost(config, self, address.host())
-                    .ifPresent(problems::add));
+            self.addresses()
+                    .forEach(address ->
+                            checkMemberHost(config, self, address.host()).ifPresent(problems::add));
         }
         return problems;
     }

@@ -195,7 +195,7 @@ public final class ShadowCommand {
         /** Returns the ACL schemes of a configuration. If it is unknown or invalid, assumes all of ZooKeeper's standard schemes. */
         private Set<String> schemes(Config config, boolean unknown) {
             Set<String> schemes = new HashSet<>();
-            var unused = Plugins.check(config, context().pluginSource(), Surroundings.ofMachine("tool"), plugins -> {
+            var _ = Plugins.check(config, context().pluginSource(), Surroundings.ofMachine("tool"), plugins -> {
                 plugins.authSchemes().forEach(scheme -> schemes.add(scheme.scheme()));
                 return List.of();
             });

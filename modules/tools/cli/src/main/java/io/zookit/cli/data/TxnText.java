@@ -66,16 +66,14 @@ record TxnText(boolean withData) {
 
     /** Returns the path of a transaction that affects a single znode, otherwise {@code null}. */
     static @Nullable String pathOf(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            return create.path();
-        } else if (txn instanceof Txn.SetData set) {
-            return set.path();
-        } else if (txn instanceof Txn.SetAcl set) {
-            return set.path();
-        } else if (txn instanceof Txn.Delete delete) {
-            return delete.path();
-        }
-        return txn instanceof Txn.Check check ? check.path() : null;
+        return switch (txn) {
+            case Txn.Create create -> create.path();
+            case Txn.SetData set -> set.path();
+            case Txn.SetAcl set -> set.path();
+            case Txn.Delete delete -> delete.path();
+            case Txn.Check check -> check.path();
+            default -> null;
+        };
     }
 
     /**

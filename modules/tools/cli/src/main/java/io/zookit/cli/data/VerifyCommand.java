@@ -74,8 +74,9 @@ public final class VerifyCommand extends ToolCommand {
 
             state.ifPresent(loaded -> loaded.warnings().forEach(warning -> out().println("note: " + warning)));
             UnencodedData.warnings(data.config()).forEach(warning -> out().println("note: " + warning));
-            check.findings().forEach(damage -> out().println(
-                            (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
+            check.findings()
+                    .forEach(damage -> out().println((damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: "
+                            + check.advice(damage)));
             boolean hasLog = check.storage()
                     .filter(storage -> storage.log().lastZxid() != 0)
                     .isPresent();
@@ -144,7 +145,7 @@ public final class VerifyCommand extends ToolCommand {
             long count = 0;
             while (reader.next()) {
                 // Fails if a codec cannot decode the record.
-                var unused = reader.record();
+                var _ = reader.record();
                 count++;
             }
             return count;

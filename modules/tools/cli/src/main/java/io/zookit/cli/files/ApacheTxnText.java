@@ -53,31 +53,26 @@ final class ApacheTxnText {
     }
 
     private static String body(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            return create(create);
-        } else if (txn instanceof Txn.SetData set) {
-            return set.path() + "," + text(set.data()) + "," + set.version();
-        } else if (txn instanceof Txn.SetAcl set) {
-            return "'" + set.path() + ",v{" + aclParts(set.acl()) + "}," + set.aversion();
-        } else if (txn instanceof Txn.Delete delete) {
-            return "'" + delete.path();
-        } else if (txn instanceof Txn.Check check) {
-            return "'" + check.path() + "," + check.version();
-        } else if (txn instanceof Txn.CreateSession session) {
-            return Integer.toString(session.timeoutMillis());
-        } else if (txn instanceof Txn.Rejected rejected) {
-            return Integer.toString(rejected.code());
-        } else if (txn instanceof Txn.CloseSession session) {
-            List<String> paths = session.paths();
-            return paths == null
-                    ? ""
-                    : paths.stream().map(path -> "'" + path).collect(Collectors.joining(",", "v{", "}"));
-        } else if (txn instanceof Txn.Multi multi) {
-            return multi.parts().stream()
-                    .map(part -> name(part.type()) + ":" + body(part))
-                    .collect(Collectors.joining(";"));
-        }
-        return "";
+        return switch (txn) {
+            case Txn.Create create -> create(create);
+            case Txn.SetData set -> set.path() + "," + text(set.data()) + "," + set.version();
+            case Txn.SetAcl set -> "'" + set.path() + ",v{" + aclParts(set.acl()) + "}," + set.aversion();
+            case Txn.Delete delete -> "'" + delete.path();
+            case Txn.Check check -> "'" + check.path() + "," + check.version();
+            case Txn.CreateSession session -> Integer.toString(session.timeoutMillis());
+            case Txn.Rejected rejected -> Integer.toString(rejected.code());
+            case Txn.CloseSession session -> {
+                List<String> paths = session.paths();
+                yield paths == null
+                        ? ""
+                        : paths.stream().map(path -> "'" + path).collect(Collectors.joining(",", "v{", "}"));
+            }
+            case Txn.Multi multi ->
+                multi.parts().stream()
+                        .map(part -> name(part.type()) + ":" + body(part))
+                        .collect(Collectors.joining(";"));
+            default -> "";
+        };
     }
 
     private static String create(Txn.Create create) {

@@ -64,7 +64,7 @@ public final class UndeleteCommand extends LiveRestoreCommand {
             paramLabel = "DURATION",
             converter = Converters.Seconds.class,
             description = "The longest pause between the deletes of one deletion (default: ${DEFAULT-VALUE}s).")
-    private int pauseSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(History.PAUSE_MILLIS);
+    private int pauseSeconds = (int) (History.PAUSE_MILLIS / 1000);
 
     @Option(names = "--overwrite", description = "Also replace the data and ACLs of znodes that were created again.")
     private boolean overwrite;

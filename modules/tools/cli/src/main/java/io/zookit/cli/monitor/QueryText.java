@@ -102,9 +102,10 @@ final class QueryText {
         List<Column> columns = groups.stream().flatMap(List::stream).toList();
         return TextTable.lines(Stream.concat(
                         Stream.of(columns.stream().map(Column::heading).toList()),
-                        rows.stream().map(row -> columns.stream()
-                                .map(column -> column.cell().apply(row))
-                                .toList()))
+                        rows.stream()
+                                .map(row -> columns.stream()
+                                        .map(column -> column.cell().apply(row))
+                                        .toList()))
                 .toList());
     }
 

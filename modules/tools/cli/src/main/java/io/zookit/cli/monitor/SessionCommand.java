@@ -126,7 +126,7 @@ public final class SessionCommand {
                     .put("ephemerals", target.map().get("ephemerals"));
             return print(
                     result,
-                    unused -> List.of("Closed session " + id + ". Ephemeral znodes that it owned: "
+                    _ -> List.of("Closed session " + id + ". Ephemeral znodes that it owned: "
                             + target.text("ephemerals") + "."));
         }
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -184,8 +185,8 @@ public final class TopCommand extends QueryCommand {
         URL page;
         try {
             String place = server.startsWith(SECURE) ? server : "http://" + server;
-            page = new URL(place + commands + "/top?count=" + count);
-        } catch (MalformedURLException wrong) {
+            page = URI.create(place + commands + "/top?count=" + count).toURL();
+        } catch (MalformedURLException | IllegalArgumentException wrong) {
             throw invalid(server + " is no HOST:PORT: " + wrong.getMessage());
         }
         try {

@@ -152,8 +152,10 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
         if (!remaining.isEmpty() && (status.leader().isEmpty() || status.faultTolerance() == null)) {
             return Optional.of("the ensemble has no quorum");
         }
-        return pending(status).stream().findFirst().flatMap(id -> obstacle(id, status, status.dependable())
-                .map(text -> name(id) + " cannot be restarted: " + text));
+        return pending(status).stream()
+                .findFirst()
+                .flatMap(id -> obstacle(id, status, status.dependable())
+                        .map(text -> name(id) + " cannot be restarted: " + text));
     }
 
     @Override
@@ -181,9 +183,11 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
         if (code != 0) {
             throw new StepException("the command for " + name(id) + " ended with exit code " + code + ".");
         }
-        EnsembleStatus after = rollout.await(name(id) + " has restarted and serves", status -> status.member(id)
-                .filter(member -> member.inQuorum() && hasRestarted(old, member))
-                .isPresent());
+        EnsembleStatus after = rollout.await(
+                name(id) + " has restarted and serves",
+                status -> status.member(id)
+                        .filter(member -> member.inQuorum() && hasRestarted(old, member))
+                        .isPresent());
         drained = null;
         return after.members().stream()
                 .filter(Member::inQuorum)

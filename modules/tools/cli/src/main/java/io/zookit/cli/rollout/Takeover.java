@@ -320,8 +320,9 @@ final class Takeover {
         public Ensemble awaitReady() throws StepException {
             current = null;
             maySwitchPasswords = false;
-            long newest = rollout.await("all members are serving", each -> each.reasonToWait()
-                            .isEmpty())
+            long newest = rollout.await(
+                            "all members are serving",
+                            each -> each.reasonToWait().isEmpty())
                     .newestZxid();
             Ensemble state = rollout.await(
                     "all members have the same data",
@@ -396,9 +397,11 @@ final class Takeover {
 
     /** Waits until a started server is serving, and returns whether it is standalone. */
     private boolean startsStandalone(Endpoint address, ServerKind kind) throws StepException {
-        Ensemble started = rollout.await(address + " serves as " + kind, state -> state.report(address)
-                .filter(report -> ServerKind.of(report) == kind && (report.isMember() || report.isStandalone()))
-                .isPresent());
+        Ensemble started = rollout.await(
+                address + " serves as " + kind,
+                state -> state.report(address)
+                        .filter(report -> ServerKind.of(report) == kind && (report.isMember() || report.isStandalone()))
+                        .isPresent());
         return started.report(address).filter(SrvrResponse::isStandalone).isPresent();
     }
 

@@ -15,18 +15,18 @@ final class AclBytes {
     private AclBytes() {}
 
     static long of(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            return of(create.acl());
-        } else if (txn instanceof Txn.SetAcl set) {
-            return of(set.acl());
-        } else if (txn instanceof Txn.Multi multi) {
-            long bytes = 0;
-            for (Txn part : multi.parts()) {
-                bytes += of(part);
+        return switch (txn) {
+            case Txn.Create create -> of(create.acl());
+            case Txn.SetAcl set -> of(set.acl());
+            case Txn.Multi multi -> {
+                long bytes = 0;
+                for (Txn part : multi.parts()) {
+                    bytes += of(part);
+                }
+                yield bytes;
             }
-            return bytes;
-        }
-        return 0;
+            default -> 0;
+        };
     }
 
     private static long of(List<Acl> list) {
