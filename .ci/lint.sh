@@ -35,6 +35,6 @@ fi
 if is_installed npx "the JavaScript"; then
   # Each biome.json selects the files.
   for directory in plugins/console site; do
-    (cd "$directory" && git ls-files -z | xargs -0 npx --yes @biomejs/biome@2.6.11 lint --error-on-warnings --files-ignore-unknown=true)
+    (cd "$directory" && git ls-files -z | xargs -0 npx --yes @biomejs/biome@2.6.13 lint --error-on-warnings --files-ignore-unknown=true)
   done
 fi

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: assembly/quickstart.sh
 #
-# Builds Zookit, installs it in run/zookit, and starts a server there. It needs JDK 17 or later, and Maven 3.8 or later.
+# Builds Zookit, installs it in run/zookit, and starts a server there. It needs JDK 25 or later, and Maven 3.10 or later.
 #
 # Run it again after a change of the sources: it then builds, updates the installation and restarts the server. The data, the configuration,
 # and the files that you have added remain. If the sources are unchanged, it only starts the server, unless that is running.
@@ -81,16 +81,24 @@ sources_checksum() {
     LC_ALL=C sort | cksum
 }
 
+# The default Java may be too old, and the one that runs the server may be reached through a link or a wrapper.
+print_java_home() {
+  find_java
+  "$JAVA" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p'
+}
+
 build() {
   type -P "${JAVA_HOME:+$JAVA_HOME/bin/}javac" > /dev/null ||
-    fail "There is no JDK in ${JAVA_HOME:-the PATH}. Install JDK 17 or later, and set JAVA_HOME to its directory."
-  with_environment find_java
-  type -P mvn > /dev/null || fail "There is no mvn in the PATH. Install Maven 3.8 or later."
+    fail "There is no JDK in ${JAVA_HOME:-the PATH}. Install JDK 25 or later, and set JAVA_HOME to its directory."
+  local jdk
+  jdk="$(with_environment print_java_home)"
+  [ -x "$jdk/bin/javac" ] || fail "$jdk is not a JDK. Install JDK 25 or later, and set JAVA_HOME to its directory."
+  type -P mvn > /dev/null || fail "There is no mvn in the PATH. Install Maven 3.10 or later."
   mkdir -p "$home/logs"
   local log="$home/logs/build.log" line
   echo "Building Zookit. The first build downloads its dependencies and takes a few minutes. Log: $log"
   # The profile "release" adds the source jars.
-  if ! (cd "$root" && mvn --batch-mode package -pl assembly/repository -am -Prelease -Dmaven.javadoc.skip -Dmaven.test.skip) < /dev/null 2>&1 |
+  if ! (cd "$root" && JAVA_HOME="$jdk" mvn --batch-mode package -pl assembly/repository -am -Prelease -Dmaven.javadoc.skip -Dmaven.test.skip) < /dev/null 2>&1 |
     tee "$log" | while IFS= read -r line; do
       [[ ! "$line" =~ Building\ (Zookit.*\[[0-9]+/[0-9]+\]) ]] || echo "  ${BASH_REMATCH[1]}"
     done; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures the built distribution beside Apache ZooKeeper: compare.sh --help. Needs a JDK 17, Maven and git, and nothing running.
+# Measures the built distribution beside Apache ZooKeeper: compare.sh --help. Needs a JDK 25, Maven and git, and nothing running.
 # What is missing is built or downloaded first; tables go to standard output, progress to standard error.
 set -euo pipefail
 

@@ -113,7 +113,7 @@ export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CON
 export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
 unset ZOO_FOOTPRINT ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
-JVMFLAGS="$JVMFLAGS -XX:DumpLoadedClassList=$new.list -Xlog:class+load=debug:file=$new.log:none:filecount=0" \
+JVMFLAGS="$JVMFLAGS -XX:DumpLoadedClassList=$new.list" \
   "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
 server=$!
 tenths=0
@@ -154,40 +154,9 @@ done
 kill "$server"
 wait "$server"
 
-# Java 17 omits the classes of plugin class loaders from the class list. An entry for such a class must name its jar and the ids of its
-# supertypes, so this function rebuilds the list from the class loading log, which has two lines for each class:
-#   NAME source: URL
-#    klass: ADDRESS super: ADDRESS [interfaces: ADDRESS...] loader: ...
-list_with_plugin_classes() {
-  awk '
-    FNR == NR { if (/^@/) lambdas = lambdas $0 "\n"; else listed[$1] = 1; next }
-    $2 == "source:" { name = $1; gsub(/\./, "/", name); source = $3; next }
-    $1 == "klass:" {
-      delete ids[$2]
-      if (name in id) { ids[$2] = id[name]; next }
-      entry = name " id: " (count + 1)
-      if (!(name in listed)) {
-        if (!index($0, "jdk/internal/loader/Loader") || source !~ /^file:[^%]*\.jar$/) next
-        for (i = 3; i < NF && $i != "loader:"; i++) {
-          if ($i ~ /:$/) entry = entry " " $i; else if ($i in ids) entry = entry " " ids[$i]; else next
-        }
-        sub(/^file:(\/\/)?/, "", source)
-        entry = entry " source: " source
-      }
-      ids[$2] = id[name] = ++count
-      print entry
-    }
-    END { printf "%s", lambdas }' "$new.list" "$new.log"
-}
 # A static archive, unlike a dynamic one, also holds heap objects and method handle classes, which saves a tenth of the CPU time of startup.
-dump() {
-  JVMFLAGS="$JVMFLAGS -Xshare:dump -XX:SharedClassListFile=$1 -XX:SharedArchiveFile=$new" \
-    "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 && [ -f "$new" ]
-}
-dump_with_plugin_classes() {
-  [ "$JAVA_FEATURE_VERSION" -eq 17 ] && list_with_plugin_classes > "$new.all" && dump "$new.all"
-}
-if ! dump_with_plugin_classes && ! dump "$new.list"; then
+if ! JVMFLAGS="$JVMFLAGS -Xshare:dump -XX:SharedClassListFile=$new.list -XX:SharedArchiveFile=$new" \
+  "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 || [ ! -f "$new" ]; then
   echo "no archive: Java could not write $new" >&2
   tail -n 20 "$work/output" >&2
   exit 1

@@ -43,7 +43,7 @@ set --
 use_utf8
 
 # A plugin may need further modules of the JDK.
-user_flags=() java_command=("$JAVA")
+user_flags=() java_command=("$JAVA" --sun-misc-unsafe-memory-access=allow)
 read_flags "${JVMFLAGS:-}"
 for flag in "${user_flags[@]}"; do
   [[ "$flag" != --add-modules* && "$previous" != --add-modules ]] || java_command+=("$flag")

@@ -3,6 +3,7 @@ rem Deletes old snapshots and transaction logs. See :help below.
 setlocal
 set "ZOOBINDIR=%~dp0"
 call "%ZOOBINDIR%zkEnv.cmd"
+if errorlevel 1 exit /b 1
 set "FIRST="
 set "SECOND="
 set "OPTIONS="

@@ -38,5 +38,5 @@ fi
 if [ -t 1 ]; then tool_flags+=("-Dzookit.screen=true"); else tool_flags+=("-Dzookit.screen=false"); fi
 if [ -t 2 ]; then tool_flags+=("-Dzookit.terminal=true"); else tool_flags+=("-Dzookit.terminal=false"); fi
 # JLine calls native code for the terminal.
-[ "$JAVA_FEATURE_VERSION" -lt 22 ] || tool_flags+=("--enable-native-access=ALL-UNNAMED")
+tool_flags+=("--enable-native-access=ALL-UNNAMED")
 exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${tool_flags[@]}" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "$classpath" org.apache.zookeeper.ZooKeeperMain "$@"

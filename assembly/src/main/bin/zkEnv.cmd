@@ -11,9 +11,14 @@ if defined ZK_SERVER_HEAP set "ZOOHEAP=-Xmx%ZK_SERVER_HEAP%m"
 if not defined ZK_SERVER_HEAP set "ZK_SERVER_HEAP=1000"
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME:"=%\bin\java"
+set "ZOOJAVAVERSION=0"
+for /f "tokens=2 delims=.+- " %%v in ('call "%JAVA%" --full-version 2^>nul') do set "ZOOJAVAVERSION=%%v"
+if %ZOOJAVAVERSION% LSS 25 echo Error: Zookit needs Java 25 or later, but "%JAVA%" is older or missing. Install Java 25, and set JAVA_HOME to its directory. 1>&2
+if %ZOOJAVAVERSION% LSS 25 exit /b 1
 set "ZOOLIBDIR=%ZOOKEEPER_PREFIX%\lib"
 rem The launchers come first, because a foreign jar may have classes of the same names.
 for %%j in ("%ZOOLIBDIR%\zookit-launchers-*.jar") do set "ZOOLAUNCHERS=%%~j"
 set "ZOOPLUGINDIR=%ZOOKEEPER_PREFIX%\plugins"
 set "ZOOLOGBACK=%ZOOCFGDIR%\logback.xml"
 if not exist "%ZOOLOGBACK%" set "ZOOLOGBACK=%ZOOKEEPER_PREFIX%\conf\logback.xml"
+exit /b 0

@@ -7,7 +7,7 @@
 #   ZOO_LOG_DIR                where log files go (logs/ beside bin/; logs/ in the data directory when that is read-only)
 #   ZOO_LOG_FILE               the log's file name (zookeeper-<user>-server-<host>.log); with a path, its directory counts too
 #   ZOO_LOG4J_PROP             level and targets: INFO,CONSOLE,ROLLINGFILE
-#   JAVA_HOME                  the Java to use (otherwise the first java on the PATH); a distribution with a runtime/ uses that
+#   JAVA_HOME                  the Java to use (otherwise that on the PATH; if older than 25, one in /usr/lib/jvm); runtime/ beside bin/ takes precedence
 #   ZK_SERVER_HEAP             heap of the server in MB (1000, or less if the memory is too small for that)
 #   SERVER_JVMFLAGS, JVMFLAGS  further options for Java; a later one wins. One with a blank stands in quotes: -Dname='a value'
 #   CLASSPATH                  more jars for logging, such as an encoder that logback.xml names; they may lie in lib/ too
@@ -326,47 +326,38 @@ print_last_value() {
   printf %s "${value%"${value##*[![:space:]]}"}"
 }
 
-# Fills JAVA_FEATURE_VERSION and, if it is known, JAVA_RELEASE. The release file beside the real bin/java names the version without starting a JVM.
-read_java_version() {
-  local real="$JAVA" line
-  if [ -L "$JAVA" ]; then
-    real="$(readlink -f "$JAVA" 2> /dev/null || echo "$JAVA")"
-  fi
-  JAVA_FEATURE_VERSION=""
-  JAVA_RELEASE=""
+# Fills java_release with the version of the given java program, and returns whether it is 25 or later. The release file beside the real
+# bin/java names the version without starting a JVM.
+is_supported_java() {
+  local real="$1" line
+  [ ! -L "$1" ] || real="$(readlink -f "$1" 2> /dev/null || echo "$1")"
+  java_release=""
   if [ -r "${real%/*/*}/release" ]; then
     while IFS= read -r line; do
-      case "$line" in
-        'JAVA_VERSION="'*)
-          line="${line#*\"}"
-          JAVA_FEATURE_VERSION="${line%%[!0-9]*}"
-          JAVA_RELEASE="${line%%[!0-9.]*}"
-          ;;
-      esac
+      case "$line" in 'JAVA_VERSION="'*) java_release="${line#*\"}" ;; esac
     done < "${real%/*/*}/release"
   fi
-  if [ -z "$JAVA_FEATURE_VERSION" ]; then
-    JAVA_FEATURE_VERSION="$("$JAVA" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p' | head -n 1)"
-  fi
-  JAVA_FEATURE_VERSION="${JAVA_FEATURE_VERSION:-0}"
+  [ -n "$java_release" ] || java_release="$("$1" -version 2>&1 | sed -n 's/.* version "//p' | head -n 1)"
+  java_release="${java_release%%[!0-9.]*}"
+  [ "0${java_release%%.*}" -ge 25 ]
 }
 
+# Fills JAVA with the first supported one of runtime/, JAVA_HOME, the PATH and the packages in the given directory, or exits. On a host that
+# ZooKeeper or other programs share, JAVA_HOME and the PATH may have to keep an older Java.
 find_java() {
-  if [ -x "$ZOOKEEPER_PREFIX/runtime/bin/java" ]; then
-    JAVA="$ZOOKEEPER_PREFIX/runtime/bin/java"
-  elif [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then
-    JAVA="$JAVA_HOME/bin/java"
-  elif type -p java > /dev/null; then
-    JAVA="$(type -p java)"
-  else
-    echo "Error: JAVA_HOME is not set and java could not be found in PATH." >&2
-    exit 1
-  fi
-  read_java_version
-  if [ "$JAVA_FEATURE_VERSION" -lt 17 ]; then
-    echo "Error: $JAVA is too old (or of unknown version): Java 17 or later is needed. Set JAVA_HOME." >&2
-    exit 1
-  fi
+  local found="" skipped_home=""
+  for JAVA in "$ZOOKEEPER_PREFIX/runtime/bin/java" ${JAVA_HOME:+"$JAVA_HOME/bin/java"} java "${1:-/usr/lib/jvm}"/*/bin/java; do
+    [ "$JAVA" != java ] || JAVA="$(type -p java)" || continue
+    [ -x "$JAVA" ] || continue
+    if is_supported_java "$JAVA"; then
+      [ -z "$skipped_home" ] || echo "WARNING: JAVA_HOME=$JAVA_HOME is not Java 25 or later. Using $JAVA instead." >&2
+      return 0
+    fi
+    [ -z "${JAVA_HOME:-}" ] || [ "$JAVA" != "$JAVA_HOME/bin/java" ] || skipped_home=yes
+    found="${found:-$JAVA has ${java_release:+version }${java_release:-an unknown version}}"
+  done
+  echo "Error: Zookit needs Java 25 or later, but ${found:-there is none in JAVA_HOME or the PATH}. Install Java 25, and set JAVA_HOME to its directory." >&2
+  exit 1
 }
 # A script that only reads the settings of a ZooKeeper server sets needs_no_java.
 [ -n "${needs_no_java:-}" ] || find_java
@@ -454,7 +445,7 @@ inspect_user_flags() {
       -XX:+UseG1GC) user_selects_collector=yes ;;
       # A file of options may configure the collector too.
       -XX:?Use*GC | -XX:?AggressiveHeap | -Xgc* | @* | -XX:Flags=* | -XX:VMOptionsFile=*) user_selects_collector=yes user_tunes_collector=yes ;;
-      -Xmn* | -XX:*NewSize* | -XX:OldSize=* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy*) user_tunes_collector=yes ;;
+      -Xmn* | -XX:*NewSize* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy*) user_tunes_collector=yes ;;
     esac
   done
   add_options_of_files
@@ -504,7 +495,7 @@ add_default_options() {
 # Adds the default heap to java_command, unless the user's options size the heap. The argument is its size in MB, which the JVM reduces to a share
 # of the container's or the machine's memory. The smaller share applies below 312 MB. Call after inspect_user_flags.
 add_default_heap() {
-  if [ "$heap_megabytes" -eq 0 ] && ! user_sets MaxRAMPercentage && ! user_sets MaxRAMFraction; then
+  if [ "$heap_megabytes" -eq 0 ] && ! user_sets MaxRAMPercentage; then
     add_default_options "-XX:ErgoHeapSizeLimit=${1}m" -XX:MaxRAMPercentage=50 -XX:MinRAMPercentage=40
     heap_megabytes="$1"
   fi
@@ -536,13 +527,8 @@ add_daemon_options() {
   for property in -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false; do
     [[ "${all_user_flags[*]}" == *"${property%=*}="* ]] || java_command+=("$property")
   done
-  # Before Java 25, a thread wakes 20 times per second to update some of the counters that jstat shows.
-  [ "$JAVA_FEATURE_VERSION" -ge 25 ] || add_default_options -XX:PerfDataSamplingInterval=1000
-  # glibc keeps the memory that the JIT compiler has freed. Older updates of Java refuse the option that returns it.
-  local trims='^(17\.0\.(1[5-9]|[2-9][0-9])|21\.0\.([7-9]|[1-9][0-9]))'
-  if [[ "$OSTYPE" == linux-gnu* && ("$JAVA_FEATURE_VERSION" -ge 23 || "$JAVA_RELEASE" =~ $trims) ]]; then
-    add_default_options -XX:TrimNativeHeapInterval=30000
-  fi
+  # glibc keeps the memory that the JIT compiler has freed.
+  [[ "$OSTYPE" != linux-gnu* ]] || add_default_options -XX:TrimNativeHeapInterval=30000
 }
 
 # Adds options to java_command that let the heap start small and grow with the load. By default it starts at 1/64 of the machine's memory,
@@ -636,7 +622,7 @@ use_class_archive() {
   for jar in "$ZOOLIBDIR"/*.jar; do
     [ ! "$jar" -nt "$archive" ] || return 1
   done
-  is_class_archive_from_here && LC_ALL=C grep -qaF "VM ($JAVA_RELEASE" "$archive" 2> /dev/null
+  is_class_archive_from_here && LC_ALL=C grep -qaF "VM ($java_release" "$archive" 2> /dev/null
 }
 
 # The server runs from its module path, and uses the caller's CLASSPATH only for logging. The new CLASSPATH is for scripts that source this file

@@ -21,12 +21,7 @@ use_utf8
 
 # A restarted member may have a new address, so names are cached only briefly.
 java_command=("$JAVA" -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=0)
-if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
-  java_command+=("--enable-native-access=io.zookit.kernel")
-fi
-if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
-  java_command+=("--sun-misc-unsafe-memory-access=allow")
-fi
+java_command+=(--enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow)
 if [ -n "${foreign_path:-}" ]; then
   java_command+=(--class-path "$foreign_path" -Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider -Dslf4j.internal.verbosity=WARN)
 fi

@@ -302,14 +302,8 @@ build_java_command() {
     # Built by zkArchive.sh. The JVM validates it further, and silently skips the classes that do not match.
     java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
   fi
-  if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
-    # The kernel hands this on to the plugins, whose libraries may have a native part.
-    java_command+=("--enable-native-access=io.zookit.kernel")
-  fi
-  if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
-    # Libraries in plugins still use this; without the option Java warns at every start.
-    java_command+=("--sun-misc-unsafe-memory-access=allow")
-  fi
+  # Libraries in plugins use native code and sun.misc.Unsafe, about which Java would warn. The kernel passes native access on to the plugins.
+  java_command+=(--enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow)
   if [ -n "$logging_path" ]; then
     # Logback finds the classes by their names; the provider is named so that another one on this path does not take its place.
     java_command+=(

@@ -31,13 +31,10 @@ unread_environment=""
 [ "$1" != check-config ] || add_debian_properties
 [ "$1" = shadow ] || name_unread_environment "${configurations[@]}"
 [ "$1" != check-config ] || require_settings
-java_command=("$JAVA")
+java_command=("$JAVA" --sun-misc-unsafe-memory-access=allow)
 [ -z "$foreign_path" ] || java_command+=(--class-path "$foreign_path")
 # Java prints its warnings on standard output, which may carry a backup.
 [ "$1" != backup ] || java_command+=("-Xlog:all=off:stdout" "-Xlog:all=warning:stderr" "-XX:+DisplayVMOutputToStderr")
-if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
-  java_command+=("--sun-misc-unsafe-memory-access=allow")
-fi
 # check-config compares the data with the server's heap, so it runs with the same one. It needs the server's system properties, and not a client's.
 is_memory_flag() {
   case "$1" in
@@ -143,8 +140,7 @@ fi
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
 tool_flags=()
-modules=(--module-path "$module_path" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl")
-[ "$JAVA_FEATURE_VERSION" -lt 22 ] || modules+=("--enable-native-access=io.zookit.kernel")
+modules=(--module-path "$module_path" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl" --enable-native-access=io.zookit.kernel)
 main=("${modules[@]}" -m io.zookit.cli/io.zookit.cli.Main)
 # Returns whether the user's options set a class path, which use_class_path would replace, or refer to modules.
 user_sets_paths() {

@@ -133,8 +133,7 @@ class LayoutIT {
     void bothStartScriptsHaveTheSameTuningOptions() throws IOException {
         Set<String> options = tuningOptions("zkServer.sh");
         options.addAll(tuningOptions("zkEnv.sh"));
-        // Java 25 warns about this option, and zkServer.cmd does not know the version.
-        options.remove("-XX:PerfDataSamplingInterval=1000");
+        // This option is only for glibc.
         options.remove("-XX:TrimNativeHeapInterval=30000");
         // zkServer.cmd does not start with a small heap.
         options.remove("-XX:MinHeapSize=8m");

@@ -96,7 +96,7 @@ class HeapSizeIT {
         Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\necho \"$SERVER_JVMFLAGS\"\n");
         assertTrue(java.toFile().setExecutable(true));
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"17\"\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Map<String, String> environment =
                 Map.of("JAVA_HOME", directory.toString(), "ZK_SERVER_HEAP", "256", "SERVER_JVMFLAGS", "-Da=b");
 

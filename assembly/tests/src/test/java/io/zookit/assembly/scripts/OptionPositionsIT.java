@@ -62,7 +62,7 @@ class OptionPositionsIT {
         assertTrue(Files.writeString(java, "#!/bin/sh\necho \"java $*\"\n")
                 .toFile()
                 .setExecutable(true));
-        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         Files.createDirectory(directory.resolve("data"));
         Files.writeString(Files.createDirectory(directory.resolve("settings")).resolve("zoo.cfg"), "dataDir=data\n");
         Files.writeString(directory.resolve("settings/java.env"), "echo " + APPLIED + "\n");

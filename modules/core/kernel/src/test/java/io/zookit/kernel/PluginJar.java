@@ -174,7 +174,7 @@ final class PluginJar {
             path.add(spi());
         }
         String modules = path.stream().map(Path::toString).collect(Collectors.joining(java.io.File.pathSeparator));
-        List<String> arguments = new ArrayList<>(List.of("--release", "17", "--module-path", modules));
+        List<String> arguments = new ArrayList<>(List.of("--release", "25", "--module-path", modules));
         arguments.addAll(List.of("-d", classes.toString(), "-Xlint:none", "-proc:none"));
         files.forEach(file -> arguments.add(file.toString()));
         StringWriter messages = new StringWriter();

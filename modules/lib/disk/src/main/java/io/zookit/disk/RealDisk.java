@@ -202,9 +202,7 @@ public final class RealDisk implements DiskCalls {
         while (existingAncestor.getParent() != null && !Files.isDirectory(existingAncestor)) {
             existingAncestor = existingAncestor.getParent();
         }
-        // In early Java 17 releases, creating directories fails if the path is a symbolic link to a directory.
-        Path ensured = Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
-        Path realPath = ensured.toRealPath();
+        Path realPath = Files.createDirectories(directory).toRealPath();
         forceParents(realPath, existingAncestor.toRealPath());
         if (directIo) {
             // Probe for direct I/O now, before other threads use the directory.

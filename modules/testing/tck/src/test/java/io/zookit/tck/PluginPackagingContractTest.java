@@ -72,7 +72,7 @@ class PluginPackagingContractTest {
         run(
                 "javac",
                 "--release",
-                "17",
+                "25",
                 "-Xlint:none",
                 "--module-path",
                 modules,

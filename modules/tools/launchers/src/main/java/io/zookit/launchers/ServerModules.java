@@ -66,14 +66,19 @@ public final class ServerModules {
         }
     }
 
+    @SuppressWarnings("restricted")
     private static ModuleLayer modulesOf(Path lib, String module) {
         ModuleLayer boot = ModuleLayer.boot();
         // Service binding adds the logging implementation, which the server loads only as a service.
         Configuration configuration = boot.configuration()
                 .resolveAndBind(ModuleFinder.of(DistributionJars.in(lib)), ModuleFinder.of(), Set.of(module));
         ExtraClassPath classPath = new ExtraClassPath(Config.processProperties().getOrDefault("java.class.path", ""));
-        ModuleLayer layer = ModuleLayer.defineModulesWithOneLoader(configuration, List.of(boot), classPath)
-                .layer();
+        ModuleLayer.Controller controller =
+                ModuleLayer.defineModulesWithOneLoader(configuration, List.of(boot), classPath);
+        ModuleLayer layer = controller.layer();
+        if (ServerModules.class.getModule().isNativeAccessEnabled()) {
+            layer.modules().forEach(controller::enableNativeAccess);
+        }
         classPath.linkTo(layer);
         Thread.currentThread().setContextClassLoader(classPath);
         return layer;

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,11 +64,8 @@ public final class Main {
     /** Runs the shell and exits with the exit code of the last command. */
     public static void main(String[] args) throws IOException {
         Settings settings = settings(System.getenv(), Boolean.getBoolean(PROMPT_PROPERTY));
-        // Without a locale, as in most containers, the default charset is ASCII. Print UTF-8 instead, which is the
-        // encoding of text in znodes.
-        boolean defaultIsAscii = Charset.defaultCharset().equals(StandardCharsets.US_ASCII);
-        PrintStream out = defaultIsAscii ? new PrintStream(System.out, true, StandardCharsets.UTF_8) : System.out;
-        PrintStream err = defaultIsAscii ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
+        PrintStream out = utf8IfAscii(System.out);
+        PrintStream err = utf8IfAscii(System.err);
         System.exit(run(
                 List.of(args),
                 TlsOption.apply(
@@ -81,18 +77,17 @@ public final class Main {
                 isTerminal(ERROR_TERMINAL_PROPERTY) ? TerminalOutput.escaping(err) : err));
     }
 
-    /**
-     * Returns whether a stream is a terminal, according to the property that the script sets. If the property is not
-     * set, the presence of a console decides. Java 22 to 24 also provide a console for redirected streams, so the
-     * result is false on those versions.
-     */
+    /** Without a locale, as in most containers, a standard stream is ASCII. Text in znodes is UTF-8. */
+    private static PrintStream utf8IfAscii(PrintStream stream) {
+        return stream.charset().equals(StandardCharsets.US_ASCII)
+                ? new PrintStream(stream, true, StandardCharsets.UTF_8)
+                : stream;
+    }
+
+    /** Returns whether a stream is a terminal, according to the property that the script sets, or else to the presence of a console. */
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal(String property) {
-        if (System.getProperty(property) != null) {
-            return Boolean.getBoolean(property);
-        }
-        int java = Runtime.version().feature();
-        return (java < 22 || java > 24) && System.console() != null;
+        return System.getProperty(property) != null ? Boolean.getBoolean(property) : System.console() != null;
     }
 
     private static Map<String, String> properties() {

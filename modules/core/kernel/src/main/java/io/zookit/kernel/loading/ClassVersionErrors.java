@@ -10,7 +10,7 @@ final class ClassVersionErrors {
     /** Matches the JVM's error messages, both for a module descriptor and for an ordinary class. */
     private static final Pattern VERSION =
             Pattern.compile("(?:Unsupported major.minor|\\(class file) version (\\d+)\\.\\d+");
-    /** The difference between a class file version and its Java release. For example, Java 17 has version 61. */
+    /** The difference between a class file version and its Java release. For example, Java 25 has version 69. */
     private static final int BEFORE_JAVA_1 = 44;
 
     private ClassVersionErrors() {}

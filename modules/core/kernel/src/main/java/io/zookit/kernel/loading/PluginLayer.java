@@ -78,7 +78,7 @@ public final class PluginLayer {
                 .resolve(directory.finder(), libraries, directory.modules().keySet());
         ModuleLayer.Controller controller = ModuleLayer.defineModulesWithOneLoader(
                 configuration, List.of(server), ClassLoader.getPlatformClassLoader());
-        NativeAccess.passOn(controller);
+        passOnNativeAccess(controller);
         return controller.layer();
     }
 
@@ -160,5 +160,13 @@ public final class PluginLayer {
                 ? requires + "which Java has but was not started with. Start the server with --add-modules " + required
                         + "."
                 : requires + "not in that directory. Add its jar there.";
+    }
+
+    /** The JVM warns when a module that its command line does not list loads a native library, and plugins cannot be listed there. */
+    @SuppressWarnings("restricted")
+    private static void passOnNativeAccess(ModuleLayer.Controller controller) {
+        if (PluginLayer.class.getModule().isNativeAccessEnabled()) {
+            controller.layer().modules().forEach(controller::enableNativeAccess);
+        }
     }
 }

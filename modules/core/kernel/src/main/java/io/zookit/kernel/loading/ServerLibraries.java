@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * plugin that requires such a module loads it into the plugin's own layer. The jars are opened only when a required
  * module is missing from both the server and the plugin.
  *
- * <p>It also finds the empty modules of the JDK, such as {@code java.se}, and {@code jdk.crypto.ec} since Java 22. The JVM
+ * <p>It also finds the empty modules of the JDK, such as {@code java.se} and {@code jdk.crypto.ec}. The JVM
  * does not resolve them by default, but libraries require them.
  */
 final class ServerLibraries implements ModuleFinder {

@@ -11,9 +11,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -24,31 +26,39 @@ import java.util.zip.ZipFile;
  * @param tools the directory {@code bin} of a JDK
  */
 record JavaRuntime(Programs programs, Path tools) {
-    /** No class refers to these: remote JMX, the curves of TLS, Kerberos with its DNS lookups, and jcmd. */
+    /** No class refers to these: remote JMX, Kerberos with its DNS lookups, and jcmd. */
     private static final List<String> ALWAYS = List.of(
             "java.base",
             "jdk.management.agent",
-            "jdk.crypto.ec",
             "jdk.security.auth",
             "jdk.security.jgss",
             "jdk.naming.dns",
             "jdk.jcmd");
 
     private static final String DESCRIPTOR = "module-info.class";
+    private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+    private static final int OLDEST_JAVA = 25;
 
-    /** Uses the JDK in {@code JAVA_HOME} or on the {@code PATH}, because this process may run on a bundled runtime. */
+    /** Uses the running JDK, or else that in {@code JAVA_HOME} or on the {@code PATH}, because this process may run on a bundled runtime. */
     static JavaRuntime find(Programs programs) throws IOException {
-        Optional<Path> configured = Optional.ofNullable(programs.environment().get("JAVA_HOME"))
-                .flatMap(home -> Programs.in(Path.of(home, "bin"), "java"));
-        for (Path java : Stream.concat(configured.stream(), programs.find("java").stream())
-                .toList()) {
+        Stream<Path> inHomes = Stream.of(
+                        System.getProperty("java.home"), programs.environment().get("JAVA_HOME"))
+                .filter(Objects::nonNull)
+                .flatMap(home -> Programs.in(Path.of(home, "bin"), "java").stream());
+        for (Path java : Stream.concat(inHomes, programs.find("java").stream()).toList()) {
             Path tools = java.toRealPath().resolveSibling("");
             if (Programs.in(tools, "jdeps").isPresent()
-                    && Programs.in(tools, "jlink").isPresent()) {
+                    && Programs.in(tools, "jlink").isPresent()
+                    && isSupported(tools.resolveSibling("release"))) {
                 return new JavaRuntime(programs, tools);
             }
         }
-        throw new InvalidAssemblyException("--runtime needs jdeps and jlink: set JAVA_HOME to a JDK 17 or later");
+        throw new InvalidAssemblyException("--runtime needs jdeps and jlink: set JAVA_HOME to a JDK 25 or later");
+    }
+
+    private static boolean isSupported(Path release) throws IOException {
+        Matcher version = VERSION.matcher(Files.exists(release) ? Files.readString(release) : "");
+        return version.find() && Integer.parseInt(version.group(1)) >= OLDEST_JAVA;
     }
 
     void build(List<Path> jars, Path target, Path temporary) throws IOException, InterruptedException {
@@ -62,7 +72,7 @@ record JavaRuntime(Programs programs, Path tools) {
                         strip,
                         "--no-header-files",
                         "--no-man-pages",
-                        "--compress=2",
+                        "--compress=zip-6",
                         "--output",
                         target.toString()));
         // jlink omits the JDK's class data archive.

@@ -53,7 +53,7 @@ final class ShadowReport {
             "reads, watches and the memory that they need: no client request reaches a shadow",
             "leading: the validation of writes, session expiry, elections and performance",
             "the TLS and SASL logins of your clients",
-            "that the members have Java 17 or later, and JVM options that it accepts",
+            "that the members have Java 25 or later, and JVM options that it accepts",
             "the session secret and the permissions of the directories: run zkTool.sh check-config on each member",
             "heap sizes and system properties that are set elsewhere than in java.env and zookeeper-env.sh",
             "the contents of ACLs, and /zookeeper, which the digest does not cover",

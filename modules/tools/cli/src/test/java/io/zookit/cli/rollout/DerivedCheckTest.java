@@ -109,8 +109,7 @@ class DerivedCheckTest {
     @Test
     void anUnusableJavaFailsTheCheckButAnUnreachableHostDoesNot() {
         assertTrue(new CheckResult(0, "a server would start\n").isConclusive());
-        assertTrue(new CheckResult(
-                        1, "Error: /usr/bin/java is too old (or of unknown version): Java 17 or later is needed.\n")
+        assertTrue(new CheckResult(1, "Error: Zookit needs Java 25 or later, but /usr/bin/java has version 21.0.1.\n")
                 .isConclusive());
         assertTrue(new CheckResult(1, "Error occurred during initialization of VM\n").isConclusive());
         assertFalse(new CheckResult(255, "ssh: connect to host a port 22: Connection refused\n").isConclusive());
