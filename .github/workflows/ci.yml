@@ -44,11 +44,23 @@ jobs:
       # The tests create network namespaces and mount small file systems.
       options: --privileged --init
     steps:
-      - name: Install the JDK, Maven and git
+      - name: Install git and Maven
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends bzip2 ca-certificates git maven openjdk-17-jdk-headless procps
+          apt-get install -y --no-install-recommends bzip2 ca-certificates curl git procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          curl --fail --silent --show-error --location "https://archive.apache.org/dist/maven/maven-3/$MAVEN/binaries/apache-maven-$MAVEN-bin.tar.gz" |
+            tar -xz -C /opt
+          echo "/opt/apache-maven-$MAVEN/bin" >> "$GITHUB_PATH"
+        env:
+          MAVEN: 3.10.3
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/checkout@v7
         with:
           # The upgrade tests build the previous release from the history.

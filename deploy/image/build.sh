@@ -4,7 +4,7 @@
 #   build.sh DISTRIBUTION ARCHIVE [official | bitnami]
 #
 # The last word chooses the entry point and user that the image has unless told otherwise; what is in it is the same. Needs mmdebstrap, which
-# takes the packages from Debian's mirrors; DEBIAN_SUITE names another release than bookworm. Root is not needed where users may have
+# takes the packages from Debian's mirrors; DEBIAN_SUITE names another release than trixie. Root is not needed where users may have
 # name spaces. podman load, docker load and skopeo read the archive.
 set -euo pipefail
 
@@ -27,14 +27,14 @@ export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-0}"
 tar -C "$distribution" --exclude=./classes.jsa --exclude=./client-classes.jsa --exclude=./tool-classes.jsa --mtime="@$SOURCE_DATE_EPOCH" -cf "$work/distribution.tar" .
 # The hook's own shell fills in $1, the directory of the new root.
 mmdebstrap --quiet --variant=essential \
-  --include=default-jre-headless,ca-certificates,netcat-openbsd,passwd,wget,procps \
+  --include=openjdk-25-jre-headless,ca-certificates,netcat-openbsd,passwd,wget,procps \
   --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
   --essential-hook='mkdir -p "$1/usr/share/man/man1"' \
   --customize-hook='mkdir -p "$1/opt/zookit"' \
   --customize-hook="tar-in '$work/distribution.tar' /opt/zookit" \
   --customize-hook='chown -R 0:0 "$1/opt/zookit"' \
   --customize-hook='chroot "$1" /opt/zookit/image/install.sh' \
-  "${DEBIAN_SUITE:-bookworm}" "$work/layer.tar"
+  "${DEBIAN_SUITE:-trixie}" "$work/layer.tar"
 
 sha256() {
   sha256sum "$1" | cut -d ' ' -f 1

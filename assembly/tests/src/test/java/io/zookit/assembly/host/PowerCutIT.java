@@ -81,7 +81,7 @@ class PowerCutIT {
             guest.run("""
                     modprobe dm-log-writes
                     mount --mkdir -t tmpfs none '%1$s'
-                    java -XX:TieredStopAtLevel=1 -Dzookit.distribution=/share/zookit -cp %2$s %3$s '%1$s'
+                    /usr/lib/jvm/java-25/bin/java -XX:TieredStopAtLevel=1 -Dzookit.distribution=/share/zookit -cp %2$s %3$s '%1$s'
                     """.formatted(home(), String.join(":", classPath), PowerCutRecorder.class.getName()));
         }
         Files.move(log, recordings());
