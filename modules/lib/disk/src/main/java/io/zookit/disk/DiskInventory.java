@@ -12,33 +12,20 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** The {@link StorageInventory} of a file-based storage of any format. Thread-safe. */
-public final class DiskInventory implements StorageInventory {
-    private final DiskCalls disk;
-    private final Supplier<Map<Long, Path>> log;
-    private final RetiredLog retired;
-    private final LongFunction<List<Path>> snapshots;
-    private final LongConsumer deletion;
-
-    /**
-     * Creates the inventory without accessing the disk.
-     *
-     * @param log lists the log files by their first zxid
-     * @param snapshots returns the files of the snapshot with a zxid
-     * @param deletion deletes the snapshot with a zxid
-     */
-    public DiskInventory(
-            DiskCalls disk,
-            Supplier<Map<Long, Path>> log,
-            RetiredLog retired,
-            LongFunction<List<Path>> snapshots,
-            LongConsumer deletion) {
-        this.deletion = deletion;
-        this.disk = disk;
-        this.log = log;
-        this.retired = retired;
-        this.snapshots = snapshots;
-    }
+/**
+ * The {@link StorageInventory} of a file-based storage of any format. Thread-safe.
+ *
+ * @param log lists the log files by their first zxid
+ * @param snapshots returns the files of the snapshot with a zxid
+ * @param deletion deletes the snapshot with a zxid
+ */
+public record DiskInventory(
+        DiskCalls disk,
+        Supplier<Map<Long, Path>> log,
+        RetiredLog retired,
+        LongFunction<List<Path>> snapshots,
+        LongConsumer deletion)
+        implements StorageInventory {
 
     @Override
     public List<Long> logFiles() {

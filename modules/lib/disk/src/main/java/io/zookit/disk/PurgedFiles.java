@@ -1,6 +1,7 @@
 package io.zookit.disk;
 
 import io.zookit.disk.internal.OldFiles;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
@@ -50,18 +51,10 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      */
     public static boolean wasPurged(DiskCalls disk, List<Path> log, Path missing) {
         int index = log.indexOf(missing);
-        Set<String> names = new HashSet<>(names(disk, missing.resolveSibling("")));
+        Set<String> names = new HashSet<>(ZxidFiles.names(disk, missing.resolveSibling("")));
         return index < log.size() - 1
                 && log.subList(0, index).stream()
                         .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
-    }
-
-    static List<String> names(DiskCalls disk, Path directory) {
-        try {
-            return disk.list(directory);
-        } catch (IOException e) {
-            throw DiskFailure.ofRead("list", directory, e);
-        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.zookit.disk;
 
 import io.zookit.disk.internal.OldFiles;
+import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
@@ -19,7 +20,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,11 +72,9 @@ public final class RetiredLog {
      * long log is synced at once, because the snapshot covers any gap there.
      *
      * @param log all log files, closed, by their first zxid
-     * @param removed called with the first zxid of each file that has left the log
      * @throws StorageException if a file cannot be renamed or deleted
      */
-    public synchronized void retire(
-            NavigableMap<Long, Path> log, long committedZxid, long snapshotZxid, LongConsumer removed) {
+    public synchronized void retire(NavigableMap<Long, Path> log, long committedZxid, long snapshotZxid) {
         // If an interrupted call has retired later files, everything before them is committed.
         long lastCommitted = list().stream()
                 .filter(file -> file.snapshotZxid == snapshotZxid && !log.isEmpty() && file.firstZxid > log.lastKey())
@@ -98,7 +96,6 @@ public final class RetiredLog {
                         renamed++ < OldFiles.FEW || first == log.firstKey());
                 lastCommitted = first - 1;
             }
-            removed.accept(first);
         }
     }
 
@@ -134,7 +131,7 @@ public final class RetiredLog {
      */
     public synchronized void purgeBefore(long zxid) {
         if (purgesUntilListing-- <= 0) {
-            List<String> names = PurgedFiles.names(disk, directory);
+            List<String> names = ZxidFiles.names(disk, directory);
             List<Retired> all = parse(names);
             Set<Long> existing = existingSnapshots(all);
             unpurged.clear();
@@ -200,7 +197,7 @@ public final class RetiredLog {
     }
 
     private List<Retired> list() {
-        return parse(PurgedFiles.names(disk, directory));
+        return parse(ZxidFiles.names(disk, directory));
     }
 
     private List<Retired> parse(List<String> names) {

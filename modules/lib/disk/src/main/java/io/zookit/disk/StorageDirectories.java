@@ -59,10 +59,7 @@ public final class StorageDirectories implements AutoCloseable {
      * log file and deletes the last log file.
      */
     public LogPlace logPlace() {
-        if (logPlace == null) {
-            throw new IllegalStateException("the storage is not open");
-        }
-        return logPlace;
+        return requireOpen(logPlace);
     }
 
     private boolean covers(DirectoryLock lock, Path directory) {
@@ -94,24 +91,24 @@ public final class StorageDirectories implements AutoCloseable {
 
     /** Returns the real path of the directory for snapshots and values. */
     public Path data() {
-        return locked(data).path();
+        return requireOpen(data).path();
     }
 
     /** Returns the real path of the log directory. */
     public Path log() {
-        return locked(log).path();
+        return requireOpen(log).path();
     }
 
     /** Returns whether the log directory and the data directory are the same. */
     public boolean areOne() {
-        return locked(data) == locked(log);
+        return requireOpen(data) == requireOpen(log);
     }
 
-    private static DirectoryLock locked(@Nullable DirectoryLock directory) {
-        if (directory == null) {
+    static <T> T requireOpen(@Nullable T part) {
+        if (part == null) {
             throw new IllegalStateException("the storage is not open");
         }
-        return directory;
+        return part;
     }
 
     /**
@@ -120,9 +117,9 @@ public final class StorageDirectories implements AutoCloseable {
      * @throws StorageException if they cannot be deleted
      */
     public void removeUnfinished() {
-        locked(data).removeUnfinished(disk);
+        requireOpen(data).removeUnfinished(disk);
         if (!areOne()) {
-            locked(log).removeUnfinished(disk);
+            requireOpen(log).removeUnfinished(disk);
         }
     }
 

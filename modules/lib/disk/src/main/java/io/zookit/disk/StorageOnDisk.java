@@ -119,10 +119,7 @@ public abstract class StorageOnDisk implements Storage {
     }
 
     private Parts parts() {
-        if (parts == null) {
-            throw new IllegalStateException("the storage is not open");
-        }
-        return parts;
+        return StorageDirectories.requireOpen(parts);
     }
 
     @Override

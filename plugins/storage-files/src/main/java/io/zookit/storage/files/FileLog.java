@@ -176,8 +176,7 @@ final class FileLog extends LogOnDisk<LogFile> {
         requireNoFailure();
         UnsyncedTail found = unsynced;
         if (found != null) {
-            List<LogFile> all = files();
-            modify("write the log in", () -> LogRecovery.rewrite(disk, all.get(all.size() - 1), found));
+            modify("write the log in", () -> LogRecovery.rewrite(disk, files().getLast(), found));
             unsynced = null;
         }
         if (pending.isEmpty()) {
@@ -197,8 +196,7 @@ final class FileLog extends LogOnDisk<LogFile> {
             finishFile();
         }
         if (mayResume && !rolls && filesNeededAfter(SnapshotsOnDisk.newestZxid(snapshots)) >= RESTART_FILES_MAX) {
-            List<LogFile> all = files();
-            writer = LogFileWriter.resume(disk, all.get(all.size() - 1), options, clock);
+            writer = LogFileWriter.resume(disk, files().getLast(), options, clock);
         }
         mayResume = false;
         LogFileWriter current = writer;
@@ -269,7 +267,7 @@ final class FileLog extends LogOnDisk<LogFile> {
     private void truncate(long zxid) {
         List<LogFile> all = files();
         if (zxid == 0) {
-            modify(TRUNCATE, () -> keepOldest(0));
+            modify(TRUNCATE, () -> keepOldest(all, 0));
             endAt(0);
             return;
         }
@@ -295,7 +293,7 @@ final class FileLog extends LogOnDisk<LogFile> {
                     null);
         }
         modify(TRUNCATE, () -> {
-            keepOldest(keptCount);
+            keepOldest(all, keptCount);
             truncateFile(all.get(keptCount - 1), zxid, end);
         });
         endAt(zxid);

@@ -58,15 +58,10 @@ final class FilesStorage extends FileStorage {
     @Override
     protected Parts openFiles(StorageDirectories directories, List<String> repairs) {
         SnapshotFiles snapshots = new SnapshotFiles(disk, directories.data(), packing);
-        prepare(directories, snapshots);
+        prepare(directories, snapshots, /* toleratesStrays= */ false);
         LogRecovery.Found found = new LogRecovery(disk, directories.log(), snapshots, repairs).recover();
         ValueFiles values = new ValueFiles(disk, directories.data(), EPOCHS);
         FileLog log = new FileLog(disk, directories, options, clock, found, new LogLinks(values, repairs), snapshots);
         return new Parts(directories.closing(log), snapshots, values);
-    }
-
-    @Override
-    protected boolean toleratesStrays() {
-        return false;
     }
 }

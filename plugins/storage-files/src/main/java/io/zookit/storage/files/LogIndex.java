@@ -1,6 +1,8 @@
 package io.zookit.storage.files;
 
-import java.util.Arrays;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Sparse in-memory index of entry offsets, so that a reader does not have to scan a log file from the start. It is
@@ -17,9 +19,10 @@ final class LogIndex {
 
     private static final Place BEGINNING = new Place(Long.MIN_VALUE, LogFormat.HEADER_BYTES);
 
-    private long[] zxids = new long[1];
-    private long[] offsets = new long[1];
-    private int size;
+    /** The positions by their zxid. */
+    private final NavigableMap<Long, Place> places = new TreeMap<>(Map.of(BEGINNING.zxid(), BEGINNING));
+
+    private long lastOffset = BEGINNING.offset();
     private long end = Long.MAX_VALUE;
 
     /**
@@ -32,24 +35,15 @@ final class LogIndex {
 
     /** Indexes a valid, durable entry if it ends at least one step after the last indexed position. */
     synchronized void note(long zxid, long endOffset) {
-        long last = size == 0 ? LogFormat.HEADER_BYTES : offsets[size - 1];
-        if (endOffset < last + Math.max(STEP_BYTES, last / EVEN_STEPS) || endOffset > end) {
-            return;
+        if (endOffset >= lastOffset + Math.max(STEP_BYTES, lastOffset / EVEN_STEPS) && endOffset <= end) {
+            places.put(zxid, new Place(zxid, endOffset));
+            lastOffset = endOffset;
         }
-        if (size == zxids.length) {
-            zxids = Arrays.copyOf(zxids, 2 * size);
-            offsets = Arrays.copyOf(offsets, 2 * size);
-        }
-        zxids[size] = zxid;
-        offsets[size] = endOffset;
-        size++;
     }
 
     /** Returns the last indexed position that precedes every entry with a zxid greater than the given one. */
     synchronized Place placeFor(long afterZxid) {
-        int found = Arrays.binarySearch(zxids, 0, size, afterZxid);
-        int floor = found >= 0 ? found : -found - 2;
-        return floor < 0 ? BEGINNING : new Place(zxids[floor], offsets[floor]);
+        return places.floorEntry(afterZxid).getValue();
     }
 
     /**
@@ -58,8 +52,7 @@ final class LogIndex {
      */
     synchronized void end(long offset) {
         end = offset;
-        while (size > 0 && offsets[size - 1] > offset) {
-            size--;
-        }
+        places.values().removeIf(place -> place.offset() > Math.max(offset, BEGINNING.offset()));
+        lastOffset = places.lastEntry().getValue().offset();
     }
 }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,11 +60,10 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List
                 addOlder(name, names.subList(0, i), files);
             }
         }
-        Collections.reverse(files);
         return new Found(
-                List.copyOf(files),
+                List.copyOf(files.reversed()),
                 lastZxid,
-                files.isEmpty() ? null : findUnsynced(files.get(files.size() - 1), lastZxid));
+                files.isEmpty() ? null : findUnsynced(files.getFirst(), lastZxid));
     }
 
     private @Nullable UnsyncedTail findUnsynced(LogFile newest, long lastZxid) {
@@ -160,8 +158,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List
             return false;
         }
         if (!older.isEmpty()) {
-            try (DiskFile file =
-                    disk.open(directory.resolve(older.get(older.size() - 1).text()), DiskCalls.Access.READ)) {
+            try (DiskFile file = disk.open(directory.resolve(older.getLast().text()), DiskCalls.Access.READ)) {
                 if (LogEnd.hasHeader(file) && LogEnd.syncedOffset(file) == 0) {
                     return true;
                 }

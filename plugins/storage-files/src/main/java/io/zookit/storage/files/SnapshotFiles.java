@@ -86,7 +86,7 @@ final class SnapshotFiles extends ListedSnapshots {
         if (all.isEmpty()) {
             return false;
         }
-        String name = all.get(all.size() - 1).text();
+        String name = all.getLast().text();
         try (DiskFile file = disk.open(directory.resolve(name), DiskCalls.Access.READ)) {
             return SnapshotReader.readHeader(
                     new SnapshotInput(SnapshotCompression.decompress(name, DiskStreams.input(file))));

@@ -6,6 +6,7 @@ import io.zookit.disk.DiskCalls;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.tck.SimulatedDisk;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -103,6 +104,21 @@ class LogDeletionsTest {
             writer.join();
             assertEquals(List.of(true), ended, "the write that begins a file has ended before the purge");
             assertEquals(range(31, LAST + 1), zxids(log));
+        }
+    }
+
+    @Test
+    void aReaderThatMeetsAnExternalPurgeDuringATruncationLeavesNoLaterFiles() throws IOException {
+        try (FilesStorage storage = Storages.openOn(disk)) {
+            TransactionLog log = storage.log();
+            write(log);
+            files.delete(Storages.logFile(1));
+            beforeNext("open", () -> assertEquals(range(11, LAST), zxids(log)));
+            log.truncateAfter(35);
+            assertEquals(range(11, 35), zxids(log));
+        }
+        try (FilesStorage storage = Storages.openOn(disk)) {
+            assertEquals(35, storage.log().lastZxid());
         }
     }
 

@@ -22,8 +22,7 @@ final class FileNames {
     }
 
     static String of(String prefix, long zxid) {
-        String digits = Long.toHexString(zxid);
-        return prefix + "0".repeat(DIGITS - digits.length()) + digits;
+        return prefix + HexFormat.of().toHexDigits(zxid);
     }
 
     /** Returns the zxid in a name with the given prefix, or -1 for any other name. */

@@ -73,7 +73,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List
         List<LogSegment> segments = readHeaders();
         LogSegment removed = null;
         while (!segments.isEmpty()) {
-            LogSegment last = segments.get(segments.size() - 1);
+            LogSegment last = segments.getLast();
             Frames frames = scan(last, removed);
             boolean hasRecords = frames.lastZxid() >= last.firstZxid();
             if (hasRecords) {
@@ -92,7 +92,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List
             end.tail().close();
             PurgedFiles.delete(disk, last.path());
             repairs.add(last.path() + ": removed the empty log file");
-            segments.remove(segments.size() - 1);
+            segments.removeLast();
             removed = last;
         }
         return new Found(List.of(), null, 0, null);
@@ -113,7 +113,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List
 
     /** If the last segment was {@linkplain LogTruncation split} from its predecessor, removes the frames that it replaces. */
     void finishSplit(List<LogSegment> segments) {
-        SegmentHeader last = segments.get(segments.size() - 1).header();
+        SegmentHeader last = segments.getLast().header();
         long end = last.previousEnd();
         if (end == 0 || segments.size() < 2) {
             return;
@@ -142,7 +142,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List
 
     /** Checks the records before an empty last segment, while that segment still proves that they were synced. */
     private void requirePredecessor(List<LogSegment> segments) {
-        LogSegment empty = segments.get(segments.size() - 1);
+        LogSegment empty = segments.getLast();
         if (segments.size() > 1) {
             scan(segments.get(segments.size() - 2), empty);
         } else if (empty.header().previousSegment() != 0 && empty.previousZxid() > newestSnapshotZxid()) {

@@ -1,6 +1,6 @@
 package io.zookit.storage.mapdb;
 
-import io.zookit.disk.DiskFailure;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.StorageDirectories;
 import io.zookit.disk.ValueFiles;
@@ -9,9 +9,7 @@ import io.zookit.disk.internal.LogOptions;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +36,7 @@ final class MapdbStorage extends FileStorage {
 
     /**
      * Creates the storage without opening it.
+     *
      * @param archive has the directories
      * @param marksLayout whether the storage writes the value {@link #LAYOUT} and the {@link SnapshotPlaceholder}
      * @param seed the seed for segment salts
@@ -66,7 +65,7 @@ final class MapdbStorage extends FileStorage {
     @Override
     protected Parts openFiles(StorageDirectories directories, List<String> repairs) {
         SnapshotFiles snapshots = new SnapshotFiles(disk, directories.data(), () -> log().lastZxid(), threads);
-        prepare(directories, snapshots);
+        prepare(directories, snapshots, /* toleratesStrays= */ true);
         ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
         LogRecovery recovery = new LogRecovery(disk, directories.log(), snapshots, repairs);
         LogRecovery.Found found = recovery.recover();
@@ -75,7 +74,8 @@ final class MapdbStorage extends FileStorage {
             directories.closing(tail::close);
         }
 
-        deleteSpare(directories.log().resolve("spare"));
+        // Releases up to 1.2.0 keep this zero-filled file for their next segment.
+        PurgedFiles.delete(disk, directories.log().resolve("spare"));
         if (marksLayout) {
             markLayout(directories.log());
             markLayout(directories.data());
@@ -104,21 +104,5 @@ final class MapdbStorage extends FileStorage {
             // A server must also start on a full disk. The headers of its files then show the layout.
             LOGGER.warn("Cannot record the layout of {} until the next startup: {}", directory, failure.getMessage());
         }
-    }
-
-    /** Deletes the zero-filled file that releases up to 1.2.0 keep for their next segment. */
-    private void deleteSpare(Path file) {
-        try {
-            disk.delete(file);
-        } catch (NoSuchFileException absent) {
-            // It exists only after an upgrade.
-        } catch (IOException e) {
-            throw DiskFailure.of("delete", file, e);
-        }
-    }
-
-    @Override
-    protected boolean toleratesStrays() {
-        return true;
     }
 }

@@ -126,7 +126,7 @@ final class Preallocator {
             bytesPerSecond = space.hasFree(LOW_SPACE_BYTES) ? BYTES_PER_SECOND : LOW_SPACE_BYTES_PER_SECOND;
         }
         long earnedBytes = elapsedNanos * bytesPerSecond / SECOND_NANOS - frameBytes;
-        creditBytes = Math.max(Math.min(creditBytes + earnedBytes, RESERVE_BYTES), -RESERVE_BYTES);
+        creditBytes = Math.clamp(creditBytes + earnedBytes, -RESERVE_BYTES, RESERVE_BYTES);
     }
 
     private static long nextStepEnd(long offset) {

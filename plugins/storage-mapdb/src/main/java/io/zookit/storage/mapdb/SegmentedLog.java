@@ -194,7 +194,7 @@ final class SegmentedLog extends LogOnDisk<LogSegment> {
     private void publish(SegmentTail target) {
         target.publish();
         List<LogSegment> all = files();
-        if (all.isEmpty() || all.get(all.size() - 1) != target.segment()) {
+        if (all.isEmpty() || all.getLast() != target.segment()) {
             addFile(target.segment());
         }
         chainZxid = frame.lastZxid();
@@ -248,7 +248,7 @@ final class SegmentedLog extends LogOnDisk<LogSegment> {
         DiskVolume volume = space.create(SegmentHeader.BYTES + (long) paddedLength);
         try {
             List<LogSegment> all = files();
-            long previousSegment = all.isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
+            long previousSegment = all.isEmpty() ? 0 : all.getLast().firstZxid();
             SegmentHeader header =
                     new SegmentHeader(salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, 0, 0);
             header.write(volume);
@@ -338,8 +338,8 @@ final class SegmentedLog extends LogOnDisk<LogSegment> {
     /** Deletes all but the first {@code keptCount} segments, and shortens the last of those to end at {@code zxid}. */
     private void removeAfter(List<LogSegment> all, int keptCount, long zxid, LogTruncation truncation) {
         closeTail();
-        keepOldest(keptCount);
-        List<LogSegment> kept = new ArrayList<>(files());
+        keepOldest(all, keptCount);
+        List<LogSegment> kept = new ArrayList<>(all.subList(0, keptCount));
         if (!kept.isEmpty()) {
             LogSegment last = kept.get(keptCount - 1);
             LogSegment successor = keptCount < all.size() ? all.get(keptCount) : null;
@@ -351,7 +351,7 @@ final class SegmentedLog extends LogOnDisk<LogSegment> {
                 // Readers must learn of the change before a file becomes shorter.
                 replaceFiles(kept);
                 recovery.finishSplit(kept);
-                last = kept.get(kept.size() - 1);
+                last = kept.getLast();
                 end = recovery.openEnd(last, null);
             }
             tail = end.tail();

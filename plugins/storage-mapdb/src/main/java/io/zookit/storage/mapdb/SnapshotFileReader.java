@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class SnapshotFileReader {
      * @throws CorruptStorageException if the snapshot is corrupt
      */
     void read() {
-        Blocks blocks = open();
+        Supplier<@Nullable ByteBuffer> blocks = open();
         Footer footer = null;
         ByteBuffer block;
         while (footer == null && (block = nextBlock(blocks)) != null) {
@@ -55,13 +56,8 @@ final class SnapshotFileReader {
         records.end(footer.digest());
     }
 
-    private interface Blocks {
-        /** Returns the next block, or null after the last. */
-        @Nullable
-        ByteBuffer next();
-    }
-
-    private Blocks open() {
+    /** Returns the source of the blocks, which supplies null after the last. */
+    private Supplier<@Nullable ByteBuffer> open() {
         long length = volume.length();
         if (length < SnapshotLayout.PAGE_BYTES || length % SnapshotLayout.PAGE_BYTES != 0) {
             throw corrupt("its length is " + length);
@@ -83,9 +79,9 @@ final class SnapshotFileReader {
         }
     }
 
-    private @Nullable ByteBuffer nextBlock(Blocks blocks) {
+    private @Nullable ByteBuffer nextBlock(Supplier<@Nullable ByteBuffer> blocks) {
         try {
-            return blocks.next();
+            return blocks.get();
         } catch (Exception | IOError | AssertionError e) {
             throw unreadable(e);
         }

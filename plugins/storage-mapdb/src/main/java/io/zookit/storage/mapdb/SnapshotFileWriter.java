@@ -84,7 +84,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     SnapshotFileWriter(
             DiskCalls disk, Path target, long zxid, LongSupplier loggedZxid, ThreadFactory threads, Runnable onClose) {
         this.disk = disk;
-        this.directory = java.util.Objects.requireNonNull(target.getParent());
+        this.directory = target.resolveSibling("");
         this.target = target;
         this.zxid = zxid;
         this.onClose = onClose;

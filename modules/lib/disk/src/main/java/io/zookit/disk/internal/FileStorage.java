@@ -59,28 +59,28 @@ public abstract class FileStorage extends StorageOnDisk {
         return new PurgedFiles(archive.snapshots(), archive.log().in(log).logs());
     }
 
-    /** Checks and cleans the locked directories. Call this first in {@link #openFiles}, with the store that will be used. */
-    protected final void prepare(StorageDirectories directories, ListedSnapshots store) {
+    /**
+     * Checks and cleans the locked directories. Call this first in {@link #openFiles}, with the store that will be used.
+     *
+     * @param toleratesStrays whether files in the wrong directory are ignored, provided that the correct one has such files too
+     */
+    protected final void prepare(StorageDirectories directories, ListedSnapshots store, boolean toleratesStrays) {
         if (!directories.areOne()) {
-            refuseStrays(ZxidFiles.LOG, directories.data(), LogPlace.NAME, directories.log());
-            refuseStrays(ZxidFiles.SNAPSHOT, directories.log(), "dataDir", directories.data());
+            refuseStrays(ZxidFiles.LOG, directories.data(), LogPlace.NAME, directories.log(), toleratesStrays);
+            refuseStrays(ZxidFiles.SNAPSHOT, directories.log(), "dataDir", directories.data(), toleratesStrays);
         }
         directories.removeUnfinished();
         snapshots = store;
     }
 
-    /** Returns whether files in the wrong directory are ignored, provided that the correct one has such files too. */
-    protected abstract boolean toleratesStrays();
-
     /**
      * Fails if files are in the wrong directory. This happens when a second directory is configured after data was
      * written, and the storage would then open without part of its data.
      */
-    private void refuseStrays(String prefix, Path directory, String key, Path belongsTo) {
+    private void refuseStrays(String prefix, Path directory, String key, Path belongsTo, boolean tolerated) {
         List<ZxidFiles.Name> strays = archive.log().in(directory).list(prefix);
         if (!strays.isEmpty()
-                && (!toleratesStrays()
-                        || archive.log().in(belongsTo).list(prefix).isEmpty())) {
+                && (!tolerated || archive.log().in(belongsTo).list(prefix).isEmpty())) {
             throw new StorageException(
                     directory + " holds " + strays.get(0).text() + ", but with " + key + " such files belong to "
                             + belongsTo + "; move all files " + prefix + "* there, or correct " + key,

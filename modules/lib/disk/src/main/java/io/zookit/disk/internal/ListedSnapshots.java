@@ -121,13 +121,9 @@ public abstract class ListedSnapshots extends SnapshotsOnDisk {
 
     /** Counts the snapshots after a zxid, but stops once there are more than {@link OldFiles#FEW}. */
     private synchronized int countNewer(long zxid) {
-        int count = 0;
-        for (long other : names.descendingKeySet()) {
-            if (other <= zxid || ++count > OldFiles.FEW) {
-                break;
-            }
-        }
-        return count;
+        return (int) names.tailMap(zxid, false).keySet().stream()
+                .limit(OldFiles.FEW + 1)
+                .count();
     }
 
     private synchronized void forget(long zxid) {

@@ -142,7 +142,7 @@ public abstract class LogOnDisk<F extends LogOnDisk.Metadata> implements Transac
     @Override
     public final long firstZxid() {
         List<F> all = files;
-        return all.isEmpty() ? 0 : all.get(0).firstZxid();
+        return all.isEmpty() ? 0 : all.getFirst().firstZxid();
     }
 
     /** Returns the number of files that may hold records after a zxid. The newest file always counts. */
@@ -222,7 +222,7 @@ public abstract class LogOnDisk<F extends LogOnDisk.Metadata> implements Transac
             return null;
         }
         files = all.subList(1, all.size());
-        return all.get(0);
+        return all.getFirst();
     }
 
     /** Also holds space in a temporary file while the log has no file, so that sessions can be logged if another program fills the disk. */
@@ -266,12 +266,15 @@ public abstract class LogOnDisk<F extends LogOnDisk.Metadata> implements Transac
         NavigableMap<Long, Path> paths = new TreeMap<>();
         files.forEach(file -> paths.put(file.firstZxid(), file.path()));
         replaceFiles(List.of());
-        retired.retire(paths, committedZxid, snapshotZxid, removed -> {});
+        retired.retire(paths, committedZxid, snapshotZxid);
     }
 
-    /** Deletes all but the oldest files. The newest goes first, and each deletion is durable, so that a crash leaves no gap in the log. */
-    protected final void keepOldest(int count) {
-        List<F> all = files;
+    /**
+     * Deletes all but the oldest files. The newest goes first, and each deletion is durable, so that a crash leaves no gap in the log.
+     *
+     * @param all the list from which {@code count} was computed. A reader may since have made the log {@linkplain #forget forget} files
+     */
+    protected final void keepOldest(List<F> all, int count) {
         if (count == 0) {
             place.ends();
         }

@@ -38,7 +38,11 @@ public final class StorageMutants {
                             "file.truncate(end);"))),
             entry(
                     Mutant.TRUNCATION_KEEPS_LATER_SEGMENTS,
-                    List.of(new Edit(MAPDB, "SegmentedLog", "PurgedFiles.delete(disk, all.get(i).path());", ""))),
+                    List.of(new Edit(
+                            MAPDB,
+                            "SegmentedLog",
+                            "keepOldest(all, keptCount);",
+                            "replaceFiles(all.subList(0, keptCount));"))),
             entry(
                     Mutant.SNAPSHOT_WITHOUT_SYNC,
                     List.of(new Edit(
@@ -97,7 +101,7 @@ public final class StorageMutants {
                             MAPDB,
                             "SegmentedLog",
                             "public long unbrokenFrom() {",
-                            "public long unbrokenFrom() {\n        if (!segments.isEmpty()) {\n"
+                            "public long unbrokenFrom() {\n        if (!files().isEmpty()) {\n"
                                     + "            return firstZxid();\n        }"))),
             entry(
                     Mutant.DIRECTORY_LOCK_GIVEN_AWAY,
