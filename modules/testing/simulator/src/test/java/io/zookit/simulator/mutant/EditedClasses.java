@@ -51,8 +51,8 @@ final class EditedClasses extends ClassLoader {
         edited = compile(edits);
     }
 
-    /** Compiles the edited files, and returns their classes by name. */
-    static Map<String, byte[]> compile(List<Edit> edits) {
+    /** Returns the edited text of each file. */
+    static Map<Path, String> apply(List<Edit> edits) {
         Map<Path, String> texts = new LinkedHashMap<>();
         for (Edit edit : edits) {
             Path file = fileOf(edit);
@@ -63,8 +63,13 @@ final class EditedClasses extends ClassLoader {
             }
             texts.put(file, text.replace(edit.from(), edit.to()));
         }
+        return texts;
+    }
+
+    /** Compiles the edited files, and returns their classes by name. */
+    static Map<String, byte[]> compile(List<Edit> edits) {
         List<JavaFileObject> sources = new ArrayList<>();
-        texts.forEach((file, text) -> sources.add(new Source(file, text)));
+        apply(edits).forEach((file, text) -> sources.add(new Source(file, text)));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter diagnostics = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
