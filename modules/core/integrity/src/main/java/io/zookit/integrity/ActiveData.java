@@ -18,7 +18,7 @@ record ActiveData(Storage storage, CachedValues values, PositionRecorder positio
                 storage.values(), ignoredValues, onOrigin, onDeferred.andThen(failure -> failing.set(true)));
         // The state thread reads these values from the cache.
         var _ = values.record().unsynced();
-        var unusedMarker = values.record().forkMarker();
+        var _ = values.record().forkMarker();
         return new ActiveData(storage, values, new PositionRecorder(values, failing));
     }
 

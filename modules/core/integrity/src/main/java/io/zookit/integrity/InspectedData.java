@@ -137,10 +137,8 @@ public final class InspectedData implements AutoCloseable {
 
     private long findNewestSnapshot() {
         try {
-            Optional<SnapshotStore> snapshots =
-                    isOpen ? Optional.of(view.snapshots()) : files.archive().map(StorageArchive::snapshots);
-            return snapshots
-                    .flatMap(store -> store.zxids().stream().findFirst())
+            return readable()
+                    .flatMap(data -> data.snapshots().zxids().stream().findFirst())
                     .orElse(0L);
         } catch (StorageException failure) {
             if (!failure.isDamage()) {

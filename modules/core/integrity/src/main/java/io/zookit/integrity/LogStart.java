@@ -65,7 +65,7 @@ final class LogStart {
                             .findFirst();
         }
         String path = changedPath(txn);
-        if (path.equals(ZnodePath.ROOT) || (path + "/").startsWith(ZnodePath.ZOOKEEPER + "/")) {
+        if (path.equals(ZnodePath.ROOT) || ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)) {
             return Optional.empty();
         }
         return Optional.of(txn instanceof Txn.Create create

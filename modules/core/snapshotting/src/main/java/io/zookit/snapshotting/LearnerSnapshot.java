@@ -23,7 +23,7 @@ public final class LearnerSnapshot extends SnapshotOutput implements StreamedSna
 
     private final long zxid;
     private final List<List<Acl>> acls;
-    private final Runnable announce;
+
     private final Semaphore wakeups = new Semaphore(0);
     private final AtomicBoolean progressed = new AtomicBoolean(true);
 
@@ -35,7 +35,6 @@ public final class LearnerSnapshot extends SnapshotOutput implements StreamedSna
         super(hashSalt, sessions, announce);
         this.zxid = zxid;
         this.acls = acls;
-        this.announce = announce;
     }
 
     @Override

@@ -288,7 +288,8 @@ public final class Purger {
                     volumes.stream().map(Volume::describe).collect(Collectors.joining("; ")),
                     Zxid.text(plan.base()));
             if (coversLog && plan.base() == files.snapshots().lastKey()) {
-                var unusedIfWrittenSince = releaseLog.test(plan.base());
+                // A log that has been written since then ends its file with the next transaction.
+                var _ = releaseLog.test(plan.base());
             }
         }
         delete(inventory, plan.deletedSnapshots(), files.logBytes().keySet(), plan.base());

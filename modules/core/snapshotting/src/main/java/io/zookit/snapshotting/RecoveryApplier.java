@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Applies the recovered snapshot and transactions to the data tree, in order. The first changes run on the calling
@@ -43,7 +41,7 @@ final class RecoveryApplier implements AutoCloseable {
     /** @param aheadBytes how far the caller may be ahead of the second thread */
     RecoveryApplier(ThreadFactory threads, int aheadBytes) {
         this.batchesMax = aheadBytes / BATCH_BYTES_MAX;
-        this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+        this.thread = Executors.newFixedThreadPool(1, threads);
     }
 
     /**

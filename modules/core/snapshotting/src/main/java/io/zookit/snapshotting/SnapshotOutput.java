@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class SnapshotOutput permits SnapshotWriteJob, LearnerSnapshot {
     private final long hashSalt;
     private final List<OpenSession> sessions;
-    private final Runnable announce;
+
+    /** Schedules a cycle of the state thread. */
+    final Runnable announce;
+
     private final LinkedBlockingQueue<SnapshotChunk> chunks = new LinkedBlockingQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private volatile @Nullable Long digest;

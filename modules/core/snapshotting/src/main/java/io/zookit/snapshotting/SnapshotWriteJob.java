@@ -30,7 +30,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     private final BooleanSupplier isLogged;
     private final ServerClock clock;
     private final PersistenceMetrics metrics;
-    private final Runnable announce;
+
     private final Runnable announceTaken;
     private final Worker worker = new Worker();
     private volatile boolean failed;
@@ -66,7 +66,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
         this.isLogged = isLogged;
         this.clock = clock;
         this.metrics = metrics;
-        this.announce = announce;
+
         this.announceTaken = announceTaken;
     }
 

@@ -11,8 +11,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -71,6 +73,12 @@ public final class Directories {
                 : list(directory).stream()
                         .map(entry -> String.valueOf(entry.getFileName()))
                         .toList();
+    }
+
+    /** Returns a value that changes when another file or directory takes the place of this one, if the file system shows that. */
+    public static Object identity(Path path) throws IOException {
+        return Objects.requireNonNullElse(
+                Files.readAttributes(path, BasicFileAttributes.class).fileKey(), path);
     }
 
     /** Returns {@code dataDir}, and {@code dataLogDir} if that is another directory. */

@@ -6,11 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -45,8 +43,7 @@ final class EngineFiles {
 
     private static Optional<Object> identity(Path path) throws IOException {
         try {
-            return Optional.of(Objects.requireNonNullElse(
-                    Files.readAttributes(path, BasicFileAttributes.class).fileKey(), path));
+            return Optional.of(Directories.identity(path));
         } catch (NoSuchFileException absent) {
             return Optional.empty();
         }

@@ -83,14 +83,10 @@ public enum MapdbLayout {
     }
 
     boolean existsIn(List<Path> roots) {
-        for (Path root : roots) {
-            if (this == BESIDE
-                    ? Files.exists(folder(root), LinkOption.NOFOLLOW_LINKS)
-                    : Files.isDirectory(folder(root))) {
-                return true;
-            }
-        }
-        return false;
+        return roots.stream()
+                .map(this::folder)
+                .anyMatch(folder ->
+                        this == BESIDE ? Files.exists(folder, LinkOption.NOFOLLOW_LINKS) : Files.isDirectory(folder));
     }
 
     /** Returns whether the directories are in use with the flat layout. The value alone may have been left behind by a move to another one. */
@@ -100,12 +96,7 @@ public enum MapdbLayout {
     }
 
     static boolean hasFlatValue(List<Path> roots) {
-        for (Path root : roots) {
-            if (Files.exists(FLAT.folder(root).resolve(FLAT_VALUE))) {
-                return true;
-            }
-        }
-        return false;
+        return roots.stream().anyMatch(root -> Files.exists(FLAT.folder(root).resolve(FLAT_VALUE)));
     }
 
     /** Returns whether one of the two standard storages has a log or a snapshot directly in a {@code version-2}. */

@@ -41,14 +41,14 @@ public final class StorageOwnership {
     private final List<Path> directories;
     private final Map<String, String> entries = new TreeMap<>();
 
-    private StorageOwnership(Path data, Path log) {
-        file = data.resolve(FILE);
-        directories = data.equals(log) ? List.of(data) : List.of(data, log);
+    private StorageOwnership(List<Path> directories) {
+        this.file = directories.getFirst().resolve(FILE);
+        this.directories = directories;
     }
 
     /** Reads the record of a server's directories, which need not exist. */
-    public static StorageOwnership read(Path data, Path log) throws IOException {
-        StorageOwnership ownership = new StorageOwnership(data, log);
+    public static StorageOwnership read(Config config) throws IOException {
+        StorageOwnership ownership = new StorageOwnership(Directories.of(config));
         if (Files.exists(ownership.file)) {
             for (String line : new String(Files.readAllBytes(ownership.file), StandardCharsets.UTF_8)
                     .lines()
@@ -75,12 +75,6 @@ public final class StorageOwnership {
 
     static boolean isVolatile(String storage) {
         return storage.equals("memory") || storage.endsWith("+memory");
-    }
-
-    /** Reads the record of a server's directories, which need not exist. */
-    public static StorageOwnership read(Config config) throws IOException {
-        List<Path> directories = Directories.of(config);
-        return read(directories.get(0), directories.get(directories.size() - 1));
     }
 
     /**

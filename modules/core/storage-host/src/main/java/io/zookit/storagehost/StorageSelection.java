@@ -6,7 +6,6 @@ import io.zookit.config.PluginDefaults;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginKind;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +23,7 @@ public final class StorageSelection {
 
     /** Returns the ids of the storage plugin and its codecs, innermost first. */
     public static List<String> format(Config config) {
-        return reversed(name(config).split("\\+", -1));
+        return List.of(name(config).split("\\+", -1)).reversed();
     }
 
     /** Returns the ids of the codecs, innermost first. */
@@ -34,19 +33,13 @@ public final class StorageSelection {
 
     /** Returns the ids of the storage plugin, its codecs and its wrappers, innermost first. */
     public static List<String> layers(Config config) {
-        List<String> layers = format(config);
+        List<String> layers = new ArrayList<>(format(config));
         String wrappers =
                 BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).orElse("").replace(" ", "");
         if (!wrappers.isEmpty()) {
-            layers.addAll(reversed(wrappers.split(",", -1)));
+            layers.addAll(List.of(wrappers.split(",", -1)).reversed());
         }
         return layers;
-    }
-
-    private static List<String> reversed(String[] ids) {
-        List<String> list = new ArrayList<>(List.of(ids));
-        Collections.reverse(list);
-        return list;
     }
 
     /** Returns whether the operator has named the storage. */

@@ -56,11 +56,12 @@ public final class StorageStack {
         if (hasFlatLayout(id)) {
             return layout.folder(root);
         }
-        return directory(id, root)
-                .resolve(
-                        id.equals(StoredData.MAPDB)
-                                ? MapdbLayout.FOLDER
-                                : id.equals(StoredData.FILES) ? StoredData.APACHE_FOLDER : id);
+        String name = switch (id) {
+            case StoredData.MAPDB -> MapdbLayout.FOLDER;
+            case StoredData.FILES -> StoredData.APACHE_FOLDER;
+            default -> id;
+        };
+        return directory(id, root).resolve(name);
     }
 
     /** Returns whether all layers inside a plugin exist. If not, their failure has been reported. */

@@ -32,7 +32,7 @@ class StorageOwnershipTest {
     }
 
     private StorageOwnership read() throws IOException {
-        return StorageOwnership.read(directory, directory);
+        return StorageOwnership.read(Config.builder().dataDir(directory).build());
     }
 
     @ParameterizedTest

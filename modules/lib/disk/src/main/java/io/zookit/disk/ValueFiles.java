@@ -68,14 +68,9 @@ public final class ValueFiles implements ValueStore {
         if (plain.contains(name)) {
             return content;
         }
-        int headerEnd = 0;
-        while (headerEnd < content.length && content[headerEnd] != '\n') {
-            headerEnd++;
-        }
-        byte[] value = Arrays.copyOfRange(content, Math.min(headerEnd + 1, content.length), content.length);
-        String expected = header(name, value);
-        String found = new String(content, 0, Math.min(headerEnd + 1, content.length), StandardCharsets.UTF_8);
-        if (!found.equals(expected)) {
+        int headerBytes = new String(content, StandardCharsets.ISO_8859_1).indexOf('\n') + 1;
+        byte[] value = Arrays.copyOfRange(content, headerBytes, content.length);
+        if (!new String(content, 0, headerBytes, StandardCharsets.UTF_8).equals(header(name, value))) {
             throw damaged(path, "the header line does not match the content");
         }
         return value;

@@ -50,10 +50,16 @@ final class FilesArchive extends FileArchive {
         private final DiskFile file;
         private final Path path;
         private final LogCursor cursor;
-        private long length = -1;
+        private final long length;
         private long position;
 
-        Entries(DiskFile file, Path path, long firstZxid) {
+        Entries(DiskFile file, Path path, long firstZxid) throws IOException {
+            try {
+                this.length = file.length();
+            } catch (IOException failure) {
+                file.close();
+                throw failure;
+            }
             this.file = file;
             this.path = path;
             this.cursor = new LogCursor(file, LogFile.unread(path, firstZxid));
@@ -62,22 +68,13 @@ final class FilesArchive extends FileArchive {
         @Override
         public boolean next() {
             position = cursor.offset();
-            LogCursor.Step step = cursor.next(length());
+            LogCursor.Step step = cursor.next(length);
             if (step == LogCursor.Step.BAD) {
                 // Apache ZooKeeper leaves a torn last entry in place, so tolerate one. LogEnd.of throws if the invalid
                 // bytes are corruption rather than a torn write.
                 LogEnd.of(file, path, cursor, cursor.problem());
             }
             return step == LogCursor.Step.ENTRY;
-        }
-
-        private long length() {
-            try {
-                length = length < 0 ? file.length() : length;
-                return length;
-            } catch (IOException e) {
-                throw DiskFailure.ofRead("read", path, e);
-            }
         }
 
         @Override

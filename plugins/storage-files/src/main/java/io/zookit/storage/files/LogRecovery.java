@@ -49,7 +49,7 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List
         List<LogFile> files = new ArrayList<>();
         long lastZxid = 0;
         List<ZxidFiles.Name> names = FileNames.in(disk, directory).list(ZxidFiles.LOG);
-        int oldCount = OldFiles.count(names.stream().map(ZxidFiles.Name::zxid).toList(), snapshots);
+        int oldCount = OldFiles.count(names, snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
             ZxidFiles.Name name = names.get(i);
             if (files.isEmpty()) {

@@ -151,14 +151,12 @@ record LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List
     }
 
     private List<LogSegment> readHeaders() {
-        List<Long> zxids = FileNames.in(disk, directory).list(ZxidFiles.LOG).stream()
-                .map(ZxidFiles.Name::zxid)
-                .toList();
+        List<ZxidFiles.Name> names = FileNames.in(disk, directory).list(ZxidFiles.LOG);
         List<LogSegment> segments = new ArrayList<>();
-        for (long zxid : zxids) {
-            segments.add(new LogSegment(disk, directory.resolve(FileNames.of(ZxidFiles.LOG, zxid)), zxid));
+        for (ZxidFiles.Name name : names) {
+            segments.add(new LogSegment(disk, directory.resolve(name.text()), name.zxid()));
         }
-        segments.subList(OldFiles.count(zxids, snapshots), segments.size()).forEach(LogSegment::load);
+        segments.subList(OldFiles.count(names, snapshots), segments.size()).forEach(LogSegment::load);
         return segments;
     }
 

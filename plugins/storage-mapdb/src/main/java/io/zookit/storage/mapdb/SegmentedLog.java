@@ -316,10 +316,7 @@ final class SegmentedLog extends LogOnDisk<LogSegment> {
     /** Returns the number of segments that a truncation retains, fully or in part. Modifies nothing. */
     private int keptSegments(List<LogSegment> all, long zxid, LogTruncation truncation) {
         boolean emptiesLog = zxid == 0 || (!all.isEmpty() && all.get(0).previousZxid() == zxid);
-        int kept = 0;
-        while (kept < all.size() && all.get(kept).firstZxid() <= zxid) {
-            kept++;
-        }
+        int kept = Zxid.countUpTo(zxid, all.size(), index -> all.get(index).firstZxid());
         if (kept < all.size() && kept > 0 && all.get(kept).previousZxid() == 0) {
             throw LogRecovery.damaged(all.get(kept), 0, "its header is corrupt");
         }

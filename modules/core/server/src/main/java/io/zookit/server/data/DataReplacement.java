@@ -221,10 +221,10 @@ public final class DataReplacement {
                 setAside(path, journal);
             }
         }
-        for (int index = roots.size() - 1; index >= 0; index--) {
-            for (Path entry : Directories.list(roots.get(index).resolve(Directories.STAGING))) {
+        for (Path root : roots.reversed()) {
+            for (Path entry : Directories.list(root.resolve(Directories.STAGING))) {
                 if (!entry.endsWith(StorageOwnership.FILE)) {
-                    FolderMoves.install(entry, roots.get(index).resolve(entry.getFileName()));
+                    FolderMoves.install(entry, root.resolve(entry.getFileName()));
                 }
             }
         }

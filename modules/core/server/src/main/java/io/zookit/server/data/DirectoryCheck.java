@@ -237,7 +237,7 @@ final class DirectoryCheck {
     /** With the old files, a member would vote as if it had never acknowledged the later writes. */
     private String missingConversion() {
         return "the data that was converted from "
-                + facts.apacheCopies().get(facts.apacheCopies().size() - 1)
+                + facts.apacheCopies().getLast()
                 + " is missing. Restore it, or mount its volume."
                 + (hasPeers()
                         ? " To copy the data from the other members instead, delete "
@@ -264,9 +264,8 @@ final class DirectoryCheck {
      * it is copied, and that of a transaction comes from another clock, so both must agree.
      */
     private Optional<String> writesAfterConversion() {
-        Path source = facts.apacheCopies().isEmpty()
-                ? null
-                : facts.apacheCopies().get(facts.apacheCopies().size() - 1);
+        Path source =
+                facts.apacheCopies().isEmpty() ? null : facts.apacheCopies().getLast();
         if (source == null
                 || !source.endsWith(StoredData.APACHE_FOLDER)
                 || (found.marker().isEmpty() && !directory.isFlat())) {

@@ -15,9 +15,7 @@ import io.zookit.storagehost.StorageOwnership;
 import io.zookit.storagehost.StorageSelection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,7 +158,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
         long snapshotBytes = 0;
         long allBytes = 0;
         for (Path path : paths) {
-            for (Path file : filesBelow(path.toRealPath())) {
+            for (Path file : FolderMoves.filesBelow(path.toRealPath())) {
                 long bytes = file.toFile().length();
                 allBytes += bytes;
                 if (SNAPSHOT.matcher(String.valueOf(file.getFileName())).matches()) {
@@ -169,20 +167,6 @@ public final class DirectoryStorageLocation implements StorageLocation {
             }
         }
         return snapshotBytes == 0 ? allBytes : snapshotBytes;
-    }
-
-    /** Skips what is not the storage's, such as a volume's {@code lost+found} or a backup that only root can read. */
-    private static List<Path> filesBelow(Path path) throws IOException {
-        if (Files.isRegularFile(path)) {
-            return List.of(path);
-        }
-        List<Path> files = new ArrayList<>();
-        if (!Files.isSymbolicLink(path) && Files.isReadable(path)) {
-            for (Path entry : FolderMoves.content(path)) {
-                files.addAll(filesBelow(entry));
-            }
-        }
-        return files;
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -101,16 +100,25 @@ final class FolderMoves {
         if (!Files.isDirectory(path)) {
             return Optional.of("a file of the storage engine is a symbolic link");
         }
+        long bytes = filesBelow(path.toRealPath()).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
         return DirectoryStorageLocation.lackOfSpace(
-                "the parent of the storage directory", path.resolveSibling(""), bytesIn(path));
+                "the parent of the storage directory", path.resolveSibling(""), bytes);
     }
 
-    private static long bytesIn(Path path) throws IOException {
-        long bytes = Files.size(path);
-        for (Path entry : content(path)) {
-            bytes += Files.isSymbolicLink(entry) ? 0 : bytesIn(entry);
+    /** Lists the files of a storage. Skips what is not its own, such as a volume's {@code lost+found} or a backup that only root can read. */
+    static List<Path> filesBelow(Path path) throws IOException {
+        if (Files.isRegularFile(path)) {
+            return List.of(path);
         }
-        return bytes;
+        List<Path> files = new ArrayList<>();
+        if (!Files.isSymbolicLink(path) && Files.isReadable(path)) {
+            for (Path entry : content(path)) {
+                files.addAll(filesBelow(entry));
+            }
+        }
+        return files;
     }
 
     /**
@@ -234,9 +242,7 @@ final class FolderMoves {
             }
         }
         if (Files.isDirectory(from)) {
-            List<Path> entries = new ArrayList<>(content(from));
-            Collections.reverse(entries);
-            for (Path entry : entries) {
+            for (Path entry : content(from).reversed()) {
                 install(entry, to.resolve(fileName(entry)));
             }
         } else if (Files.mismatch(from, to) >= 0) {

@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Names and finds the subdirectories {@code data.until-TIME}, to which a {@link DataReplacement} moves old data. A server ignores the files
@@ -54,16 +53,12 @@ public final class SetAsideDirectories {
         return parents;
     }
 
-    /** Returns the names of the existing subdirectories. */
-    private Set<String> existingNames() throws IOException {
-        return namesIn(parents());
-    }
-
+    /** Returns the names of the existing subdirectories in some directories. */
     private static Set<String> namesIn(Set<Path> parents) throws IOException {
         Set<String> names = new TreeSet<>();
         for (Path parent : parents) {
             for (String name : Files.isReadable(parent) ? Directories.names(parent) : List.<String>of()) {
-                if (name.startsWith(PREFIX) && isName(name)) {
+                if (isName(name)) {
                     names.add(name);
                 }
             }
@@ -92,7 +87,7 @@ public final class SetAsideDirectories {
 
     /** Returns a name for the subdirectory that is not in use. */
     String newName(long nowMillis) throws IOException {
-        Set<String> used = existingNames();
+        Set<String> used = namesIn(parents());
         String name = "data" + suffix(nowMillis);
         for (int number = 2; used.contains(name); number++) {
             name = "data" + suffix(nowMillis) + "-" + number;
@@ -101,7 +96,7 @@ public final class SetAsideDirectories {
     }
 
     static boolean isName(String name) {
-        return name.matches(Pattern.quote(PREFIX) + "[0-9-]+");
+        return name.startsWith(PREFIX) && name.substring(PREFIX.length()).matches("[0-9-]+");
     }
 
     /** Returns how many subdirectories are named after a time in a range. */
@@ -109,7 +104,7 @@ public final class SetAsideDirectories {
         String from = "data" + suffix(fromMillis);
         String to = "data" + suffix(toMillis);
         long count = 0;
-        for (String name : existingNames()) {
+        for (String name : namesIn(parents())) {
             // The source of a conversion is no repair.
             if (name.compareTo(from) >= 0 && name.compareTo(to) <= 0 && !holdsOnlyOtherStorages(name)) {
                 count++;

@@ -11,11 +11,9 @@ import io.zookit.storagehost.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,24 +49,19 @@ public final class StorageFolders {
             for (Path root : directory.storage().endsWith(StoredData.MEMORY)
                     ? List.<Path>of()
                     : List.of(config.dataDir(), config.dataLogDir())) {
-                roots.put(root, identity(root));
+                roots.put(root, Directories.identity(root));
             }
             for (Path path : directory.paths()) {
                 if (restores || Files.exists(path.resolve(StorageAdapters.LOCK_FILE))) {
                     Path inner = restores ? new StorageStack(config).folder(path.resolveSibling("")) : path;
                     for (Path folder : List.of(path, inner)) {
-                        folders.put(folder, identity(folder));
+                        folders.put(folder, Directories.identity(folder));
                     }
                 }
             }
         } catch (IOException | StorageException failure) {
             LOG.warn("Cannot list the storage directories in {}: {}", config.dataDir(), failure.toString());
         }
-    }
-
-    private static Object identity(Path directory) throws IOException {
-        return Objects.requireNonNullElse(
-                Files.readAttributes(directory, BasicFileAttributes.class).fileKey(), directory);
     }
 
     /** Stops watching the storage's own directories, which are about to be moved. */
@@ -97,7 +90,7 @@ public final class StorageFolders {
 
     private static void requireSame(Path directory, Object recorded) {
         try {
-            if (!identity(directory).equals(recorded)) {
+            if (!Directories.identity(directory).equals(recorded)) {
                 throw new StorageException(
                         directory
                                 + " is no longer the directory that this server has opened. Its volume was unmounted, or"
@@ -116,7 +109,7 @@ public final class StorageFolders {
             try {
                 if (Files.notExists(folder)) {
                     Files.createDirectory(folder);
-                    folders.put(folder, identity(folder));
+                    folders.put(folder, Directories.identity(folder));
                     Directories.force(folder.resolve(".."));
                     LOG.warn("The directory {} was deleted; created it again", folder);
                 }

@@ -14,7 +14,6 @@ import io.zookit.storagehost.format.SnapshotSerializer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -176,9 +175,7 @@ final class FramedSnapshots implements SnapshotStore {
     @Override
     public boolean deleteAfter(long zxid) {
         // An earlier release ignores tombstones, and would recover from such a snapshot.
-        List<Blob> newestFirst = new ArrayList<>(refreshListing());
-        Collections.reverse(newestFirst);
-        newestFirst.stream().filter(blob -> blob.zxid() > zxid).forEach(blob -> {
+        refreshListing().reversed().stream().filter(blob -> blob.zxid() > zxid).forEach(blob -> {
             blobs.delete(blob.name());
             forget(blob);
         });

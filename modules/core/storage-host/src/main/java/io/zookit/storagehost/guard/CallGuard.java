@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the calls in progress into one storage plugin, and runs them with the plugin's context class loader. A native
@@ -46,7 +47,7 @@ public final class CallGuard {
         end();
     }
 
-    <T> T call(Supplier<T> code) {
+    <T extends @Nullable Object> T call(Supplier<T> code) {
         ClassLoader before = enter();
         try {
             return code.get();

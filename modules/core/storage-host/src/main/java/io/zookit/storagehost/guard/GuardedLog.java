@@ -7,12 +7,7 @@ import io.zookit.spi.storage.TransactionLog;
 record GuardedLog(TransactionLog given, CallGuard guard) implements TransactionLog {
     @Override
     public long firstZxid() {
-        ClassLoader before = guard.enter();
-        try {
-            return given.firstZxid();
-        } finally {
-            guard.leave(before);
-        }
+        return guard.call(given::firstZxid);
     }
 
     @Override

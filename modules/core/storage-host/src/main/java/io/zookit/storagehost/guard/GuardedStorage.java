@@ -234,12 +234,7 @@ public final class GuardedStorage implements Storage {
     private record Values(ValueStore given, CallGuard guard) implements ValueStore {
         @Override
         public byte @Nullable [] get(String name) {
-            ClassLoader before = guard.enter();
-            try {
-                return given.get(name);
-            } finally {
-                guard.leave(before);
-            }
+            return guard.<byte @Nullable []>call(() -> given.get(name));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.zookit.disk.internal;
 
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotStore;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -24,14 +24,15 @@ public final class OldFiles {
     /**
      * Returns the number of log files that startup need not open: those that the default purge would delete, except for a few.
      *
-     * @param firstZxids the first zxid of each file, oldest first
+     * @param logs the names of the files, oldest first
      */
-    public static int count(List<Long> firstZxids, SnapshotStore snapshots) {
-        if (firstZxids.size() <= FEW) {
+    public static int count(List<ZxidFiles.Name> logs, SnapshotStore snapshots) {
+        if (logs.size() <= FEW) {
             return 0;
         }
-        int following = Math.abs(Collections.binarySearch(firstZxids, purgeableZxid(snapshots)) + 1);
-        return Math.max(0, following - FEW);
+        int purgeable = Zxid.countUpTo(
+                purgeableZxid(snapshots), logs.size(), index -> logs.get(index).zxid());
+        return Math.max(0, purgeable - FEW);
     }
 
     /** Returns whether a part of a file name has 1 to 16 hexadecimal digits. A regular expression would dominate a listing. */

@@ -3,12 +3,10 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolCommand;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -26,22 +24,8 @@ abstract class DataCommand extends ToolCommand {
      */
     abstract int run(Storage storage, PrintWriter out);
 
-    /**
-     * Runs the command without opening the storage, which a running server may have locked.
-     *
-     * @return the exit code, or {@code null} if the storage has to be opened
-     */
-    @Nullable
-    Integer runWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
-        return null;
-    }
-
-    /**
-     * Validates the options before any data is accessed.
-     *
-     * @throws ToolException if one is invalid
-     */
-    void checkOptions() {}
+    /** Checks the options before the storage is opened, and throws a {@link ToolException} if the command cannot run. */
+    void checkOptions(DataLocation data) {}
 
     /** Returns the data location as given on the command line. */
     final String place() {
@@ -55,16 +39,9 @@ abstract class DataCommand extends ToolCommand {
 
     @Override
     public final Integer call() {
-        checkOptions();
         PrintWriter out = out();
-
-        ToolContext context = context();
-        DataLocation data = DataLocation.parse(place, context);
-        Integer done = runWithoutOpening(data, context, out);
-        if (done != null) {
-            out.flush();
-            return done;
-        }
+        DataLocation data = DataLocation.parse(place, context());
+        checkOptions(data);
         try (OpenData opened = writes() ? data.open() : data.read()) {
             Console.printRepairs(opened, out);
             return run(opened.storage(), out);

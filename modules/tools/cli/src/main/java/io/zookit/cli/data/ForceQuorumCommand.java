@@ -8,7 +8,6 @@ import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.MemberRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -31,12 +30,9 @@ public final class ForceQuorumCommand extends RebuildCommand {
 
     @Override
     public Integer call() throws IOException {
-        checkMargins();
-        if (!Files.isRegularFile(file)) {
-            throw invalid(file + " is not a file. Specify the member's zoo.cfg");
-        }
+
         // The configuration has not been rewritten after an interruption, so the command continues.
-        resume(DataLocation.parse(file.toString(), context()));
+        resume(checkArguments(file));
         DataLocation data = DataLocation.parse(file.toString(), context());
         ReadableData stored = read(data);
         Survivor survivor = Survivor.read(data.config(), stored);

@@ -3,7 +3,7 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.health.EnsembleConfig;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -53,16 +52,15 @@ public final class MembersCommand extends DataCommand {
     }
 
     @Override
-    @Nullable
-    Integer runWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
+    void checkOptions(DataLocation data) {
         configured = ConfiguredLines.text(data.config());
         reconfigEnabled = data.config().reconfigEnabled();
         if (replace && configured.isEmpty()) {
-            out.println(place()
-                    + " has no server.N entries, and nothing was changed. Specify a zoo.cfg with the new members");
-            return ExitCodes.INVALID;
+            throw new ToolException(
+                    place()
+                            + " has no server.N entries, and nothing was changed. Specify a zoo.cfg with the new members",
+                    ExitCodes.INVALID);
         }
-        return null;
     }
 
     @Override

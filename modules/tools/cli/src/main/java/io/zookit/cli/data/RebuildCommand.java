@@ -16,6 +16,8 @@ import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -49,10 +51,15 @@ abstract class RebuildCommand extends ToolCommand {
             description = "Add this to each sequence counter above 0 (default: ${DEFAULT-VALUE}).")
     private int counterMargin = RestoreOptions.COUNTER_MARGIN;
 
-    final void checkMargins() {
+    /** Checks the margins, and returns the data of the server with the given configuration file. */
+    final DataLocation checkArguments(Path file) {
         if (epochMargin < 1 || versionMargin < 0 || counterMargin < 0) {
             throw invalid("--epoch-margin must be at least 1, and the other margins must not be negative");
         }
+        if (!Files.isRegularFile(file)) {
+            throw invalid(file + " is not a file. Specify the server's zoo.cfg");
+        }
+        return DataLocation.parse(file.toString(), context());
     }
 
     final boolean isDryRun() {

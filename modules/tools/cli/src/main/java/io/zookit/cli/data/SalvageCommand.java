@@ -9,7 +9,6 @@ import io.zookit.server.data.CreatedFiles;
 import io.zookit.server.data.IntegritySettings;
 import io.zookit.storagehost.LostLog;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -36,11 +35,7 @@ public final class SalvageCommand extends RebuildCommand {
 
     @Override
     public Integer call() throws IOException {
-        checkMargins();
-        if (!Files.isRegularFile(file)) {
-            throw invalid(file + " is not a file. Specify the server's zoo.cfg");
-        }
-        DataLocation location = DataLocation.parse(file.toString(), context());
+        DataLocation location = checkArguments(file);
         if (resume(location)) {
             return ExitCodes.NORMAL;
         }

@@ -16,7 +16,7 @@ final class StatMargins {
 
     /** Returns the raised stat. A value that is still 0 is kept, as in a restore. */
     PersistedStat raise(String path, PersistedStat stat) {
-        if ((path + "/").startsWith(ZnodePath.ZOOKEEPER + "/")) {
+        if (ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)) {
             return stat;
         }
         return new PersistedStat(

@@ -1,5 +1,6 @@
 package io.zookit.cli.data;
 
+import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolException;
@@ -35,7 +36,7 @@ public final class SummaryCommand extends DataCommand {
     private long dataBytes;
 
     @Override
-    void checkOptions() {
+    void checkOptions(DataLocation data) {
         if (top < 0 || top > 1_000) {
             throw new ToolException("--top " + top + ": expected 0 to 1000");
         }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,27 +28,22 @@ record TxnText(boolean withData) {
     }
 
     private String body(Txn txn) {
-        String name = txn.type().name().toLowerCase(java.util.Locale.ROOT);
-        if (txn instanceof Txn.Create create) {
-            return name + " " + create.path() + (create.ephemeral() ? " ephemeral" : "")
-                    + (create.ttlMillis() > 0 ? " ttl " + create.ttlMillis() + " ms" : "") + " acl "
-                    + aclText(create.acl()) + dataText(create.data()) + " parent cversion " + create.parentCversion();
-        } else if (txn instanceof Txn.SetData set) {
-            return name + " " + set.path() + dataText(set.data()) + " version " + set.version();
-        } else if (txn instanceof Txn.SetAcl set) {
-            return name + " " + set.path() + " acl " + aclText(set.acl()) + " aversion " + set.aversion();
-        } else if (txn instanceof Txn.CreateSession session) {
-            return name + " timeout " + session.timeoutMillis() + " ms";
-        } else if (txn instanceof Txn.CloseSession session) {
-            List<String> paths = session.paths();
-            return name + (paths == null ? "" : " " + paths);
-        } else if (txn instanceof Txn.Rejected rejected) {
-            return name + " " + rejected.code();
-        } else if (txn instanceof Txn.Multi multi) {
-            return name + " " + multi.parts().stream().map(this::body).collect(Collectors.joining("; ", "[", "]"));
-        }
+        String details = switch (txn) {
+            case Txn.Create create ->
+                (create.ephemeral() ? " ephemeral" : "")
+                        + (create.ttlMillis() > 0 ? " ttl " + create.ttlMillis() + " ms" : "")
+                        + " acl " + aclText(create.acl()) + dataText(create.data())
+                        + " parent cversion " + create.parentCversion();
+            case Txn.SetData set -> dataText(set.data()) + " version " + set.version();
+            case Txn.SetAcl set -> " acl " + aclText(set.acl()) + " aversion " + set.aversion();
+            case Txn.CreateSession session -> " timeout " + session.timeoutMillis() + " ms";
+            case Txn.CloseSession session -> session.paths() == null ? "" : " " + session.paths();
+            case Txn.Rejected rejected -> " " + rejected.code();
+            case Txn.Multi multi -> multi.parts().stream().map(this::body).collect(Collectors.joining("; ", " [", "]"));
+            case Txn.Delete _, Txn.Check _ -> "";
+        };
         String path = pathOf(txn);
-        return path == null ? name : name + " " + path;
+        return txn.type().name().toLowerCase(Locale.ROOT) + (path == null ? "" : " " + path) + details;
     }
 
     private String dataText(byte @Nullable [] data) {

@@ -84,7 +84,7 @@ public final class SnapshotCompareCommand extends ToolCommand {
     private SubtreeSizes read(String file, PrintWriter out) throws IOException {
         SubtreeSizes sums = new SubtreeSizes(
                 SnapshotFileCommand.read(file, context(), ExitCodes.FINDINGS).tree());
-        int levels = levels(sums);
+        int levels = sums.countByLevel().size();
         out.println(file);
         out.println("Node count: " + (sums.top().descendants() + 1));
         out.println("Total size: " + sums.top().bytes());
@@ -95,10 +95,6 @@ public final class SnapshotCompareCommand extends ToolCommand {
         }
         out.println();
         return sums;
-    }
-
-    private static int levels(SubtreeSizes sums) {
-        return sums.countByLevel().size();
     }
 
     private void prompt(Comparison comparison, PrintWriter out) throws IOException {
@@ -158,7 +154,7 @@ public final class SnapshotCompareCommand extends ToolCommand {
             this.left = left;
             this.right = right;
             this.out = out;
-            levels = Math.max(levels(left), levels(right));
+            levels = Math.max(left.countByLevel().size(), right.countByLevel().size());
         }
 
         void printLevel(int depth) {

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  */
 record StoredFile(Path path, String storage, String folder) {
     private static final Pattern ZXID = Pattern.compile("(?:log|snapshot)\\.([0-9a-fA-F]{1,16})(?![0-9a-fA-F])");
-    private static final String APACHE_FOLDER = "version-2";
+
     private static final String APACHE_LOG = "5a4b4c47";
     private static final String APACHE_SNAPSHOT = "5a4b534e";
     private static final String GZIP = "1f8b";
@@ -46,7 +46,7 @@ record StoredFile(Path path, String storage, String folder) {
                 || magic.equals(APACHE_SNAPSHOT)
                 || magic.startsWith(GZIP)
                 || magic.equals(SNAPPY)) {
-            return new StoredFile(path, StoredData.FILES, APACHE_FOLDER);
+            return new StoredFile(path, StoredData.FILES, StoredData.APACHE_FOLDER);
         }
         if (MapdbLayout.hasOwnHeader(path).orElse(false)) {
             return new StoredFile(path, StoredData.MAPDB, MapdbLayout.FOLDER);
