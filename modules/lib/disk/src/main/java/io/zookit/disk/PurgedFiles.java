@@ -1,7 +1,6 @@
 package io.zookit.disk;
 
 import io.zookit.disk.internal.OldFiles;
-import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
@@ -51,10 +50,19 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      */
     public static boolean wasPurged(DiskCalls disk, List<Path> log, Path missing) {
         int index = log.indexOf(missing);
-        Set<String> names = new HashSet<>(ZxidFiles.names(disk, missing.resolveSibling("")));
+        Set<String> names = new HashSet<>(names(disk, missing.resolveSibling("")));
         return index < log.size() - 1
                 && log.subList(0, index).stream()
                         .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
+    }
+
+    /** Returns the names that a directory still has, in no particular order, or throws a {@link StorageException}. */
+    public static List<String> names(DiskCalls disk, Path directory) {
+        try {
+            return disk.list(directory);
+        } catch (IOException e) {
+            throw DiskFailure.ofRead("list", directory, e);
+        }
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.zookit.disk;
 
 import io.zookit.disk.internal.OldFiles;
-import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
@@ -131,7 +130,7 @@ public final class RetiredLog {
      */
     public synchronized void purgeBefore(long zxid) {
         if (purgesUntilListing-- <= 0) {
-            List<String> names = ZxidFiles.names(disk, directory);
+            List<String> names = PurgedFiles.names(disk, directory);
             List<Retired> all = parse(names);
             Set<Long> existing = existingSnapshots(all);
             unpurged.clear();
@@ -197,7 +196,7 @@ public final class RetiredLog {
     }
 
     private List<Retired> list() {
-        return parse(ZxidFiles.names(disk, directory));
+        return parse(PurgedFiles.names(disk, directory));
     }
 
     private List<Retired> parse(List<String> names) {

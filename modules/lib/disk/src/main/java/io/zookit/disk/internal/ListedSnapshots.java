@@ -95,7 +95,7 @@ public abstract class ListedSnapshots extends SnapshotsOnDisk {
         } catch (NoSuchFileException missing) {
             return false;
         } catch (IOException unreadable) {
-            return ZxidFiles.names(disk, directory).contains(name);
+            return PurgedFiles.names(disk, directory).contains(name);
         }
     }
 

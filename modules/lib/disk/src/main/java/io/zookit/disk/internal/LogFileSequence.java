@@ -64,7 +64,7 @@ public record LogFileSequence<F extends LogOnDisk.Metadata>(
 
     /** Finds the end of a purge at once, so that a reader does not list the directory for each purged file. */
     private F newestPurged(List<F> all, F missing) {
-        Set<String> names = new HashSet<>(ZxidFiles.names(disk, missing.path().resolveSibling("")));
+        Set<String> names = new HashSet<>(PurgedFiles.names(disk, missing.path().resolveSibling("")));
         return all.subList(0, all.size() - 1).stream()
                 .takeWhile(file -> file == missing
                         || !names.contains(String.valueOf(file.path().getFileName())))

@@ -1,8 +1,7 @@
 package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.DiskFailure;
-import java.io.IOException;
+import io.zookit.disk.PurgedFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
@@ -29,15 +28,6 @@ public record ZxidFiles(DiskCalls disk, Path directory, ToLongBiFunction<String,
         }
     }
 
-    /** Returns all names in a directory, in no particular order. */
-    public static List<String> names(DiskCalls disk, Path directory) {
-        try {
-            return disk.list(directory);
-        } catch (IOException e) {
-            throw DiskFailure.ofRead("list", directory, e);
-        }
-    }
-
     /** Returns the files of the same format in another directory. */
     ZxidFiles in(Path other) {
         return new ZxidFiles(disk, other, zxidOf);
@@ -59,7 +49,7 @@ public record ZxidFiles(DiskCalls disk, Path directory, ToLongBiFunction<String,
     }
 
     void forEach(String prefix, ObjLongConsumer<String> action) {
-        for (String name : names(disk, directory)) {
+        for (String name : PurgedFiles.names(disk, directory)) {
             long zxid = zxidOf.applyAsLong(prefix, name);
             if (zxid != -1) {
                 action.accept(name, zxid);
