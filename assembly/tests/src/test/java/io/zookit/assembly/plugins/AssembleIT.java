@@ -16,12 +16,15 @@ import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.ZooCfg;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -87,14 +90,43 @@ class AssembleIT {
                 notice.contains("LMAX Disruptor") && notice.contains("plugins/storage-memory/own-library.jar"), notice);
         assertFalse(notice.contains("Netty") || notice.contains("Ajax.org") || notice.contains("jline-*"), notice);
         System.out.println("Minimal distribution: " + Files.size(directory.resolve("made.tar.gz")) + " bytes");
-        assertEquals(
-                List.of(),
-                Distribution.list(made.lib()).stream()
-                        .filter(jar -> jar.getFileName().toString().startsWith("jline"))
-                        .toList());
+        assertEquals(List.of(), optionalFiles(made));
         try (Member server = Member.standalone(made, directory.resolve("server"), settings.toArray(String[]::new));
                 Client client = Client.connect(server)) {
             assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
+        }
+    }
+
+    /** Returns the files of a distribution that a list can omit. */
+    private static List<Path> optionalFiles(Distribution made) throws Exception {
+        String patterns = Files.readAllLines(Distribution.built().directory().resolve("optional-parts.txt")).stream()
+                .filter(line -> line.startsWith("-"))
+                .flatMap(line -> Stream.of(line.split("/?\\s+|/$")).skip(1))
+                .collect(Collectors.joining(",", "glob:{", "}"));
+        PathMatcher optional = made.directory().getFileSystem().getPathMatcher(patterns);
+        try (Stream<Path> files = Files.walk(made.directory())) {
+            return files.map(made.directory()::relativize)
+                    .filter(optional::matches)
+                    .toList();
+        }
+    }
+
+    @Test
+    void aListKeepsEveryPartThatItDoesNotOmit() throws Exception {
+        String[] settings = {"plugin.storage=memory", "plugin.auth=world"};
+        try (Running run = assemble(SMALL, String.join("\n", settings))) {
+            assertEquals(0, run.exitCode(), run.text());
+        }
+        Distribution made = new Distribution(directory.resolve("made"));
+        Set<Path> omitted = new TreeSet<>(optionalFiles(Distribution.built()));
+        optionalFiles(made).forEach(omitted::remove);
+        assertEquals(
+                Distribution.list(Distribution.built().lib()).stream()
+                        .map(Distribution.built().directory()::relativize)
+                        .filter(jar -> jar.toString().startsWith("lib/jline-"))
+                        .collect(Collectors.toSet()),
+                omitted);
+        try (Member server = Member.standalone(made, directory.resolve("server"), settings)) {
             assertLinesAreReadAtATerminal(made, server);
         }
     }
@@ -371,11 +403,12 @@ class AssembleIT {
         PluginCompiler.build(directory, Distribution.built(), project, plugin);
         String[] settings = {"plugin.storage=memory", "plugin.auth=world", "plugin.session=patient"};
         List<String> list = new ArrayList<>(SMALL);
-        list.addAll(List.of("session-patient", "-tools"));
+        list.addAll(List.of("session-patient", "admin", "-tools"));
 
         try (Running run = assemble(list, String.join("\n", settings), plugin)) {
             assertEquals(0, run.exitCode(), run.text());
             assertTrue(run.text().contains("kept lib/zookit-client-"), run.text());
+            assertTrue(run.text().contains("kept lib/zookit-planner-"), run.text());
             assertFalse(run.text().contains("kept lib/zookit-tls-"), run.text());
         }
         Distribution made = new Distribution(directory.resolve("made"));

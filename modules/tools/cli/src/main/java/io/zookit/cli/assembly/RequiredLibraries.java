@@ -7,6 +7,7 @@ import java.lang.module.FindException;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,12 +34,21 @@ final class RequiredLibraries {
                             && !requires.modifiers().contains(Requires.Modifier.STATIC)
                             && found.putIfAbsent(requires.name(), library) == null) {
                         open.add(library);
-                        required.add(Path.of(library.location().orElseThrow()).getFileName());
+                        required.add(fileName(library));
                     }
                 }
             }
         }
+        // The server loads the planner as a service, for the status that the admin server shows.
+        ModuleReference planner = libraries.get("io.zookit.planner");
+        if (planner != null && Files.exists(plugins.resolve("admin"))) {
+            required.add(fileName(planner));
+        }
         return required;
+    }
+
+    private static Path fileName(ModuleReference library) {
+        return Path.of(library.location().orElseThrow()).getFileName();
     }
 
     private static Map<String, ModuleReference> modules(Path directory) throws IOException {
