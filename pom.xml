@@ -71,12 +71,13 @@
 
         <!-- The output of a test, including the logs of its servers, goes to target/*-reports/CLASS-output.txt. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-        <!-- Whether each class of unit tests is listed when it runs. Failures, and the totals of each module, are always printed. -->
+        <!-- Whether each class of unit tests is listed when it runs. Failures, and the total of all modules, are always printed. -->
         <zookit.printEachClass>false</zookit.printEachClass>
-        <!-- The profile "java-25" overrides this. -->
-        <zookit.failOnWarning>false</zookit.failOnWarning>
         <!-- The profile "coverage" sets this JVM option of the tests. -->
         <zookit.coverageAgent/>
+        <!-- Options of every test JVM. Libraries load native code and use sun.misc.Unsafe, Lincheck and Jazzer attach an agent, and most
+             modules have no logging backend. -->
+        <zookit.testJvm>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Dslf4j.internal.verbosity=ERROR</zookit.testJvm>
         <!-- With less inlining, the optimizing compiler needs much less CPU time. The start scripts and the tests use these options. -->
         <zookit.optimizingJit>-XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9</zookit.optimizingJit>
 
@@ -84,17 +85,17 @@
         <disruptor.version>4.0.0</disruptor.version>
         <!-- The snapshot format "table" depends on internals of this version. Check repeatsSecondPage and the reused arrays in storage-mapdb before an upgrade. -->
         <mapdb.version>3.1.0</mapdb.version>
-        <mapdb.kotlin.version>1.9.25</mapdb.kotlin.version>
+        <kotlin.version>2.5.0</kotlin.version>
         <mapdb.lz4.version>1.17.1</mapdb.lz4.version>
-        <mapdb.elsa.version>3.0.0-M5</mapdb.elsa.version>
-        <aircompressor.version>2.0.3</aircompressor.version>
+        <mapdb.elsa.version>3.0.0-M7</mapdb.elsa.version>
+        <aircompressor.version>3.18</aircompressor.version>
         <netty.version>4.2.22.Final</netty.version>
         <!-- Overrides the older version in Netty's BOM. -->
         <tcnative.version>2.0.87.Final</tcnative.version>
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
-        <jackson.version>2.23.1</jackson.version>
+        <jackson.version>3.3.1</jackson.version>
         <jline.version>4.7.1</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
         <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
@@ -107,7 +108,6 @@
         <jimfs.version>1.3.2</jimfs.version>
         <jqwik.version>1.10.1</jqwik.version>
         <lincheck.version>3.7</lincheck.version>
-        <lincheck.kotlin.version>2.5.0</lincheck.kotlin.version>
         <jmh.version>1.37</jmh.version>
         <kerby.version>2.1.2</kerby.version>
         <zookeeper.version>3.10.0</zookeeper.version>
@@ -187,7 +187,7 @@
                 <version>${picocli.version}</version>
             </dependency>
             <dependency>
-                <groupId>com.fasterxml.jackson.core</groupId>
+                <groupId>tools.jackson.core</groupId>
                 <artifactId>jackson-core</artifactId>
                 <version>${jackson.version}</version>
             </dependency>
@@ -217,7 +217,7 @@
             <dependency>
                 <groupId>org.jetbrains.kotlin</groupId>
                 <artifactId>kotlin-stdlib</artifactId>
-                <version>${mapdb.kotlin.version}</version>
+                <version>${kotlin.version}</version>
                 <exclusions>
                     <exclusion>
                         <groupId>*</groupId>
@@ -233,7 +233,7 @@
             </dependency>
             <dependency>
                 <groupId>io.airlift</groupId>
-                <artifactId>aircompressor</artifactId>
+                <artifactId>aircompressor-v3</artifactId>
                 <version>${aircompressor.version}</version>
             </dependency>
             <dependency>
@@ -586,7 +586,7 @@
                              distribution. -->
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR</argLine>
+                        <argLine>@{zookit.coverageAgent} -Xmx1g ${zookit.testJvm} -XX:TieredStopAtLevel=1</argLine>
                         <excludedGroups>${zookit.excludedTags}</excludedGroups>
                         <printSummary>${zookit.printEachClass}</printSummary>
                         <!-- Tests use file names that are not ASCII, and a container often has no locale. -->
@@ -602,7 +602,7 @@
                     <configuration>
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                        <argLine>@{zookit.coverageAgent} -Xmx1g ${zookit.testJvm} -XX:TieredStopAtLevel=1</argLine>
                         <includes>
                             <include>${zookit.includedITs}</include>
                         </includes>
@@ -617,6 +617,8 @@
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.1</version>
                     <configuration>
+                        <!-- Some modules have only tests. -->
+                        <skipIfEmpty>true</skipIfEmpty>
                         <archive>
                             <manifest>
                                 <!-- The version, for code that runs from the class path. -->
@@ -778,12 +780,41 @@
                 <zookit.differential.operations>1000</zookit.differential.operations>
                 <zookit.differential.together>false</zookit.differential.together>
             </properties>
+            <build>
+                <plugins>
+                    <!-- Ends the build with the total of the tests of all modules. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <inherited>false</inherited>
+                        <executions>
+                            <execution>
+                                <id>test-total</id>
+                                <phase>test</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <skip>${skipTests}</skip>
+                                    <target>
+                                        <mkdir dir="target/tasks"/>
+                                        <javac srcdir=".ci" includes="TestTotal.java" destdir="target/tasks" includeantruntime="false"/>
+                                        <taskdef name="total" classname="TestTotal" classpath="target/tasks"/>
+                                        <total directory="${project.basedir}"/>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <!-- mvn verify -Ppremerge: the static checks, and the tests that must pass before a merge. No other profile checks style or warnings.
              Error Prone runs in modules/testing/architecture-tests. -->
         <profile>
             <id>premerge</id>
             <properties>
+                <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
                 <zookit.excludedTags>full,soak</zookit.excludedTags>
                 <zookit.includedITs>**/*IT</zookit.includedITs>
                 <zookit.distributionTags>premerge</zookit.distributionTags>
@@ -889,7 +920,6 @@
                             <groupId>org.apache.maven.plugins</groupId>
                             <artifactId>maven-compiler-plugin</artifactId>
                             <configuration>
-                                <failOnWarning>${zookit.failOnWarning}</failOnWarning>
                                 <compilerArgs>
                                     <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-exports,-classfile</arg>
                                 </compilerArgs>
@@ -956,15 +986,37 @@
                 <zookit.distributionTags/>
             </properties>
         </profile>
-        <!-- Each JDK adds warnings, so they fail the pre-merge tier only on the oldest supported one. -->
+        <!-- In a module that has only tests, the compiler plugin would warn that target/classes is missing. -->
         <profile>
-            <id>java-25</id>
+            <id>no-main-sources</id>
             <activation>
-                <jdk>25</jdk>
+                <file>
+                    <missing>src/main</missing>
+                </file>
             </activation>
-            <properties>
-                <zookit.failOnWarning>true</zookit.failOnWarning>
-            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>empty-classes</id>
+                                <inherited>true</inherited>
+                                <phase>generate-test-sources</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <mkdir dir="${project.build.outputDirectory}"/>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <!-- Records the coverage of any tier. mvn -N -Pcoverage antrun:run@coverage-report then reports on all recorded runs. -->
         <profile>

@@ -413,7 +413,7 @@
                                     <arg value="&quot;$0&quot; || echo 'so starts of this directory are slower'"/>
                                     <arg value="${distribution.directory}/bin/zkArchive.sh"/>
                                 </exec>
-                                <echo message="The distribution is in ${distribution.directory}. To start a server, use a copy of it, or run assembly/quickstart.sh."/>
+                                <echo level="info" message="The distribution is in ${distribution.directory}. To start a server, use a copy of it, or run assembly/quickstart.sh."/>
                             </target>
                         </configuration>
                     </execution>

@@ -180,11 +180,6 @@
                 <configuration>
                     <!-- Otherwise a second build would merge into the result of the first. -->
                     <forceCreation>true</forceCreation>
-                    <archive>
-                        <manifestEntries>
-                            <Automatic-Module-Name>io.zookit.embedded</Automatic-Module-Name>
-                        </manifestEntries>
-                    </archive>
                 </configuration>
             </plugin>
             <plugin>
@@ -211,16 +206,13 @@
                                 </excludes>
                             </artifactSet>
                             <filters>
-                                <!-- Keeps classes and service files, and drops native libraries and metadata. -->
+                                <!-- Keeps classes and service files, and drops native libraries and metadata. The transformers add the metadata of this jar. -->
                                 <filter>
                                     <artifact>*:*</artifact>
                                     <includes>
                                         <include>io/zookit/**</include>
                                         <include>**/*.class</include>
                                         <include>META-INF/services/io.zookit.*</include>
-                                        <include>META-INF/MANIFEST.MF</include>
-                                        <include>META-INF/LICENSE</include>
-                                        <include>META-INF/NOTICE</include>
                                         <include>META-INF/*-LICENSE</include>
                                     </includes>
                                     <excludes>
@@ -230,10 +222,6 @@
                                 </filter>
                             </filters>
                             <relocations>
-                                <relocation>
-                                    <pattern>com.fasterxml.</pattern>
-                                    <shadedPattern>io.zookit.shaded.com.fasterxml.</shadedPattern>
-                                </relocation>
                                 <relocation>
                                     <pattern>com.lmax.</pattern>
                                     <shadedPattern>io.zookit.shaded.com.lmax.</shadedPattern>
@@ -258,10 +246,28 @@
                                     <pattern>org.mapdb.</pattern>
                                     <shadedPattern>io.zookit.shaded.org.mapdb.</shadedPattern>
                                 </relocation>
+                                <relocation>
+                                    <pattern>tools.jackson.</pattern>
+                                    <shadedPattern>io.zookit.shaded.tools.jackson.</shadedPattern>
+                                </relocation>
                             </relocations>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                                    <manifestEntries>
+                                        <Automatic-Module-Name>io.zookit.embedded</Automatic-Module-Name>
+                                        <Implementation-Title>${project.name}</Implementation-Title>
+                                        <Implementation-Version>${project.version}</Implementation-Version>
+                                    </manifestEntries>
+                                </transformer>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                                    <resource>META-INF/LICENSE</resource>
+                                    <file>${project.build.outputDirectory}/META-INF/LICENSE</file>
+                                </transformer>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                                    <resource>META-INF/NOTICE</resource>
+                                    <file>${project.build.outputDirectory}/META-INF/NOTICE</file>
+                                </transformer>
                             </transformers>
                         </configuration>
                     </execution>

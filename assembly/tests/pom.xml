@@ -209,13 +209,6 @@
 
     <build>
         <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <skipIfEmpty>true</skipIfEmpty>
-                </configuration>
-            </plugin>
             <!-- Janino, and older Apache ZooKeeper servers. Each runs with its own jars first on the class path. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -319,7 +312,7 @@
                 <configuration>
                     <useModulePath>false</useModulePath>
                     <trimStackTrace>false</trimStackTrace>
-                    <argLine>@{zookit.coverageAgent} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                    <argLine>@{zookit.coverageAgent} -Xmx512m ${zookit.testJvm} -XX:TieredStopAtLevel=1</argLine>
                     <groups>${zookit.distributionTags}</groups>
                     <!-- The tests often wait for processes and timeouts, so two classes run at a time. -->
                     <forkCount>2</forkCount>

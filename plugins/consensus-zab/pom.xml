@@ -100,13 +100,6 @@
                     <artifactId>lincheck</artifactId>
                     <scope>test</scope>
                 </dependency>
-                <!-- Lincheck needs a newer version than the one that ships with MapDB. -->
-                <dependency>
-                    <groupId>org.jetbrains.kotlin</groupId>
-                    <artifactId>kotlin-stdlib</artifactId>
-                    <version>${lincheck.kotlin.version}</version>
-                    <scope>test</scope>
-                </dependency>
             </dependencies>
         </profile>
     </profiles>

@@ -14,7 +14,7 @@
     <description>The web console: ensemble status, znodes, history, clients and metrics.</description>
 
     <properties>
-        <ace.version>1.41.0</ace.version>
+        <ace.version>1.44.0</ace.version>
     </properties>
 
     <dependencies>
@@ -40,7 +40,7 @@
             <scope>provided</scope>
         </dependency>
         <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
+            <groupId>tools.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
             <scope>provided</scope>
         </dependency>

@@ -29,7 +29,7 @@
                 <configuration>
                     <java>
                         <palantirJavaFormat>
-                            <version>2.80.0</version>
+                            <version>2.103.0</version>
                         </palantirJavaFormat>
                         <removeUnusedImports/>
                         <trimTrailingWhitespace/>

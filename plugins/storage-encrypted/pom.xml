@@ -39,7 +39,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC ${zookit.jit}</argLine>
+                    <argLine>@{zookit.coverageAgent} -Xmx1g ${zookit.testJvm} ${zookit.jit}</argLine>
                 </configuration>
             </plugin>
         </plugins>

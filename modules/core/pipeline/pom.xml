@@ -88,13 +88,6 @@
                     <artifactId>lincheck</artifactId>
                     <scope>test</scope>
                 </dependency>
-                <!-- Lincheck needs a newer version than the one that ships with MapDB. -->
-                <dependency>
-                    <groupId>org.jetbrains.kotlin</groupId>
-                    <artifactId>kotlin-stdlib</artifactId>
-                    <version>${lincheck.kotlin.version}</version>
-                    <scope>test</scope>
-                </dependency>
                 <dependency>
                     <groupId>io.zookit</groupId>
                     <artifactId>zookit-pipeline-fixtures</artifactId>

@@ -101,16 +101,9 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <skipIfEmpty>true</skipIfEmpty>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC ${zookit.jit}</argLine>
+                    <argLine>@{zookit.coverageAgent} -Xmx1g ${zookit.testJvm} ${zookit.jit}</argLine>
                     <systemPropertyVariables>
                         <fuzz.executions>${fuzz.executions}</fuzz.executions>
                         <fuzz.frames>${fuzz.frames}</fuzz.frames>

@@ -139,7 +139,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC ${zookit.jit}</argLine>
+                    <argLine>@{zookit.coverageAgent} -Xmx1g ${zookit.testJvm} ${zookit.jit}</argLine>
                     <systemPropertyVariables>
                         <zookit.sim.seeds>${zookit.sim.seeds}</zookit.sim.seeds>
                         <zookit.sim.fresh>${zookit.sim.fresh}</zookit.sim.fresh>

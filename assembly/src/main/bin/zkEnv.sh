@@ -573,13 +573,13 @@ find_libraries() {
   own_jars=() module_path="" foreign_path=""
   for jar in "$ZOOLIBDIR"/*.jar; do
     name="${jar##*/}"
-    # Jackson 3 has other packages, so it cannot replace the bundled Jackson 2.
-    [[ "$name" == jackson-core-[3-9]* ]] || name="${name%%-[0-9]*}"
+    # Jackson 2 has other packages than the bundled Jackson 3, so a user's library can need both.
+    [[ "$name" == jackson-core-[!3]* ]] || name="${name%%-[0-9]*}"
     case "$name" in
       zookit-*) ;;
       disruptor | jackson-core | jline-native | jline-reader | jline-terminal | jline-terminal-jni | logback-classic | logback-core | picocli | slf4j-api)
         versions=("$ZOOLIBDIR/$name"-[0-9]*.jar)
-        [ "$name" != jackson-core ] || versions=("$ZOOLIBDIR/$name"-[0-2]*.jar)
+        [ "$name" != jackson-core ] || versions=("$ZOOLIBDIR/$name"-3*.jar)
         if [ "${#versions[@]}" -gt 1 ]; then
           newest="$(printf '%s\n' "${versions[@]}" | sed "s/.*$name-//" | LC_ALL=C sort -t . -k 1,1n -k 2,2n -k 3,3n | tail -n 1)"
           [ "${jar##*/}" = "$name-$newest" ] || continue

@@ -1,16 +1,19 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- For EmbeddingIT: a Spring Boot application, which selects Netty 4.1. -->
+<!-- For EmbeddingIT: a Spring Boot application, which selects its own versions of Netty and Jackson, and JUnit 6. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
     <modelVersion>4.0.0</modelVersion>
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>3.5.16</version>
+        <version>4.2.1</version>
         <relativePath/>
     </parent>
     <groupId>com.example</groupId>
     <artifactId>shop</artifactId>
     <version>1.0.0</version>
+    <properties>
+        <java.version>25</java.version>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>org.springframework.boot</groupId>
@@ -24,7 +27,7 @@
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
             <artifactId>zookeeper</artifactId>
-            <version>3.9.6</version>
+            <version>3.10.0</version>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

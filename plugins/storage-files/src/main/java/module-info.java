@@ -1,6 +1,6 @@
 /** Storage plugin that uses the file formats of Apache ZooKeeper. */
 module io.zookit.storage.files {
-    requires aircompressor;
+    requires aircompressor.v3;
     requires io.zookit.disk;
     requires io.zookit.snapshotformat;
     requires io.zookit.spi;

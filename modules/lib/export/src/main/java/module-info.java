@@ -5,7 +5,7 @@
  */
 module io.zookit.export {
     requires transitive io.zookit.model;
-    requires com.fasterxml.jackson.core;
+    requires tools.jackson.core;
     requires static org.jspecify;
 
     exports io.zookit.export;

@@ -1,10 +1,10 @@
 package io.zookit.assembly.host;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.zookit.assembly.fixture.ToolRun;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -40,7 +40,11 @@ final class LoggedDisk {
                   mount --mkdir -t ext4 /dev/mapper/volume-$n volume-$n
                 done
                 """.formatted(index, LOG_BYTES, DISK_BYTES, VOLUME_BYTES));
-        device = FileChannel.open(Path.of("/dev/mapper/logged"), StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+        // The compiler warns about any direct reference to this class.
+        OpenOption direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                .getField("DIRECT")
+                .get(null);
+        device = FileChannel.open(Path.of("/dev/mapper/logged"), StandardOpenOption.WRITE, direct);
     }
 
     /** Logs the number of writes that clients have seen succeed. A direct write reaches the log without flushing anything. */

@@ -59,7 +59,6 @@ class LayoutIT {
                 new TreeSet<>(Set.of(
                         "ch.qos.logback.classic",
                         "ch.qos.logback.core",
-                        "com.fasterxml.jackson.core",
                         "com.lmax.disruptor",
                         "info.picocli",
                         "io.zookit.backup",
@@ -100,7 +99,8 @@ class LayoutIT {
                         "org.jline.reader",
                         "org.jline.terminal",
                         "org.jline.terminal.jni",
-                        "org.slf4j")),
+                        "org.slf4j",
+                        "tools.jackson.core")),
                 new TreeSet<>(modulesIn(distribution.lib()).keySet()));
     }
 

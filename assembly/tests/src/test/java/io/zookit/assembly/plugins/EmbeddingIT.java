@@ -165,7 +165,7 @@ class EmbeddingIT {
     void aModuleOfTestsHasAServerAndAnEnsembleOnTheModulePath() throws Exception {
         Path project = directory.resolve("modular");
         Distribution.copy(MODULAR, project);
-        maven.run(0, project, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies");
+        maven.run(0, project, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies");
         String modules = project.resolve("target/classes") + File.pathSeparator + project.resolve("target/dependency");
 
         try (Running program = Running.start(

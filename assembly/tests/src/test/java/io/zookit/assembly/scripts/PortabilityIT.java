@@ -151,12 +151,13 @@ class PortabilityIT {
                         .toURI()),
                 kit.lib().resolve("zookeeper.jar"));
 
-        // Older versions of bundled libraries, one of which sorts last as text, an incompatible newer one, and names
+        // Older versions of bundled libraries, one of which sorts last as text, one with other packages, and names
         // that are invalid for a module.
         for (String name : List.of(
                 "slf4j-api-1.7.36",
                 "slf4j-api-2.0.9",
                 "jline-3.25.1",
+                "jackson-core-2.23.1",
                 "jackson-core-3.0.0",
                 "kafka_2.13-3.9.0",
                 "native-1.0")) {

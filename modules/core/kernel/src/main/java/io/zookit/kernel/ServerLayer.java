@@ -50,7 +50,7 @@ final class ServerLayer {
             });
         }
         // Jackson is not a root, because the class path may have it only for the plugin, in any version.
-        optionalPlace("com.fasterxml.jackson.core.JsonFactory").ifPresent(locations::add);
+        optionalPlace("tools.jackson.core.json.JsonFactory").ifPresent(locations::add);
         ModuleFinder finder = ModuleFinder.of(locations.toArray(Path[]::new));
         ModuleLayer boot = ModuleLayer.boot();
         Configuration configuration = boot.configuration().resolve(finder, ModuleFinder.of(), roots);

@@ -1,6 +1,5 @@
 package io.zookit.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.zookit.spi.storage.DirectorySync;
 import io.zookit.spi.storage.ExclusiveFileLock;
 import io.zookit.spi.storage.FreeSpace;
@@ -72,7 +71,7 @@ public final class RealDisk implements DiskCalls {
         }
         boolean blocks = access == Access.WRITE_BLOCKS || access == Access.CREATE_BLOCKS;
         if (blocks && directIo && supportsDirectIo(file.toAbsolutePath().resolveSibling(""))) {
-            options.add(ExtendedOpenOption.DIRECT);
+            options.add(DirectIo.OPTION);
         }
         return new ChannelFile(
                 file,
@@ -115,8 +114,7 @@ public final class RealDisk implements DiskCalls {
             if (Files.getFileStore(directory).getBlockSize() > DiskBlocks.BYTES) {
                 return false;
             }
-            Set<OpenOption> options =
-                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+            Set<OpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, DirectIo.OPTION);
             try (FileChannel channel = FileChannel.open(probe, options)) {
                 return channel.write(DiskBlocks.allocate(DiskBlocks.BYTES), 0) == DiskBlocks.BYTES;
             } finally {

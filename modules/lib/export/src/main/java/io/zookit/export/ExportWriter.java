@@ -1,56 +1,46 @@
 package io.zookit.export;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.zookit.model.Acl;
 import io.zookit.model.AclText;
 import io.zookit.model.Escapes;
 import io.zookit.model.Utf8;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
 
 /** Formats the lines of one export: one for each znode, and then the closing record. The caller encodes them in UTF-8. Not thread-safe. */
 public final class ExportWriter {
-    private interface Fields {
-        void writeTo(JsonGenerator json) throws IOException;
-    }
-
     private final StringWriter line = new StringWriter();
-    private final JsonGenerator generator;
+    private final JsonGenerator generator = JsonFormat.JSON.createGenerator(ObjectWriteContext.empty(), line);
     private long checksum;
 
     /** Starts an export. */
-    public ExportWriter() {
-        try {
-            generator = JsonFormat.JSON.createGenerator(line).setRootValueSeparator(null);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-    }
+    public ExportWriter() {}
 
     /** Returns the line of a znode, including the line feed. */
     public String line(SubtreeEntry entry) {
         checksum += JsonFormat.checksum(entry.relativePath());
         byte[] data = entry.data();
         return object(json -> {
-            json.writeStringField(JsonFormat.PATH, entry.relativePath());
+            json.writeStringProperty(JsonFormat.PATH, entry.relativePath());
             if (data == null) {
-                json.writeNullField(JsonFormat.DATA);
+                json.writeNullProperty(JsonFormat.DATA);
             } else {
                 Optional<String> text = asText(data);
-                json.writeStringField(
+                json.writeStringProperty(
                         text.isPresent() ? JsonFormat.DATA : JsonFormat.DATA_BASE64,
                         text.orElseGet(() -> Base64.getEncoder().encodeToString(data)));
             }
-            json.writeArrayFieldStart(JsonFormat.ACL);
+            json.writeArrayPropertyStart(JsonFormat.ACL);
             for (Acl each : entry.acl()) {
                 json.writeString(AclText.format(each));
             }
             json.writeEndArray();
             if (entry.counter() != 0) {
-                json.writeNumberField(JsonFormat.COUNTER, entry.counter());
+                json.writeNumberProperty(JsonFormat.COUNTER, entry.counter());
             }
         });
     }
@@ -58,10 +48,10 @@ public final class ExportWriter {
     /** Returns the last line, including the line feed. */
     public String closingLine() {
         return object(json -> {
-            json.writeStringField(JsonFormat.CLOSING, JsonFormat.CLOSING_VALUE);
-            json.writeNumberField(JsonFormat.FORMAT, JsonFormat.VERSION);
+            json.writeStringProperty(JsonFormat.CLOSING, JsonFormat.CLOSING_VALUE);
+            json.writeNumberProperty(JsonFormat.FORMAT, JsonFormat.VERSION);
             // A string, because jq rounds large numbers.
-            json.writeStringField(JsonFormat.CHECKSUM, Long.toString(checksum));
+            json.writeStringProperty(JsonFormat.CHECKSUM, Long.toString(checksum));
         });
     }
 
@@ -79,16 +69,12 @@ public final class ExportWriter {
         return false;
     }
 
-    private String object(Fields fields) {
+    private String object(Consumer<JsonGenerator> fields) {
         line.getBuffer().setLength(0);
-        try {
-            generator.writeStartObject();
-            fields.writeTo(generator);
-            generator.writeEndObject();
-            generator.flush();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        generator.writeStartObject();
+        fields.accept(generator);
+        generator.writeEndObject();
+        generator.flush();
         // JSON allows these characters in strings, but they would be invisible in an editor, or break or reorder the
         // line.
         return Escapes.unprintable(line.toString()) + "\n";

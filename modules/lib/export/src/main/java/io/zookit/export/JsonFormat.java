@@ -1,10 +1,10 @@
 package io.zookit.export;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** The names and rules that the writer and the reader of JSON Lines share. */
 final class JsonFormat {
@@ -25,6 +25,7 @@ final class JsonFormat {
 
     static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .rootValueSeparator("")
             // The length of a line is already limited.
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)

@@ -1,20 +1,19 @@
 package io.zookit.export;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.zookit.export.LineReader.Line;
 import io.zookit.model.Acl;
 import io.zookit.model.AclText;
 import io.zookit.model.Escapes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
 
 /** One parsed line of JSON: a znode or the closing record. It rejects unknown fields, because a misspelled one would lose its value. */
 final class JsonRecord {
@@ -41,19 +40,17 @@ final class JsonRecord {
         if (!isObject(line)) {
             throw invalid("is not a record of an export: " + ONE_OBJECT);
         }
-        try (JsonParser json = JsonFormat.JSON.createParser(line.text())) {
+        try (JsonParser json = JsonFormat.JSON.createParser(ObjectReadContext.empty(), line.text())) {
             json.nextToken();
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 json.nextToken();
                 readField(json);
             }
             if (json.nextToken() != null) {
                 throw invalid("continues after its record: " + ONE_OBJECT);
             }
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw invalid(describe(malformed));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         if (closing && path != null) {
             throw invalid("has both \"path\" and the closing record's field \"zookit\"");
@@ -65,16 +62,16 @@ final class JsonRecord {
         return line.text().stripLeading().startsWith("{");
     }
 
-    private String describe(JsonProcessingException malformed) {
+    private String describe(JacksonException malformed) {
         if (line.text().indexOf('}') < 0) {
             return "is cut short: " + ONE_OBJECT;
         }
-        JsonLocation location = malformed.getLocation();
+        TokenStreamLocation location = malformed.getLocation();
         return "is not valid JSON" + (location == null ? "" : " near column " + location.getColumnNr()) + ": "
                 + Escapes.mask(malformed.getOriginalMessage(), QUOTED_CHARS_MAX);
     }
 
-    private void readField(JsonParser json) throws IOException {
+    private void readField(JsonParser json) {
         switch (json.currentName()) {
             case JsonFormat.PATH -> path = string(json, "\"path\"");
             case JsonFormat.DATA -> {
@@ -96,7 +93,7 @@ final class JsonRecord {
             }
             case JsonFormat.FORMAT -> {
                 if (naturalNumber(json) != JsonFormat.VERSION) {
-                    throw invalid("declares format " + json.getText() + ", which this release cannot read");
+                    throw invalid("declares format " + json.getString() + ", which this release cannot read");
                 }
             }
             case JsonFormat.CHECKSUM -> checksum = string(json, "\"checksum\"");
@@ -106,18 +103,18 @@ final class JsonRecord {
         }
     }
 
-    private String string(JsonParser json, String subject) throws IOException {
+    private String string(JsonParser json, String subject) {
         if (!json.hasToken(JsonToken.VALUE_STRING)) {
             throw invalid("needs a string in double quotes for " + subject);
         }
-        String text = json.getText();
+        String text = json.getString();
         if (hasEscapes && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw invalid("has half of a surrogate pair in " + subject);
         }
         return text;
     }
 
-    private int naturalNumber(JsonParser json) throws IOException {
+    private int naturalNumber(JsonParser json) {
         // Some tools write 2 as 2.0.
         double number = json.currentToken().isNumeric() ? json.getDoubleValue() : -1;
         if (number < 0 || number != (int) number) {
@@ -134,7 +131,7 @@ final class JsonRecord {
         }
     }
 
-    private void readAcl(JsonParser json) throws IOException {
+    private void readAcl(JsonParser json) {
         if (!json.hasToken(JsonToken.START_ARRAY)) {
             throw invalid("needs an array for \"acl\", such as [\"world:anyone:cdrwa\"]");
         }

@@ -17,8 +17,8 @@ public final class Json {
         ByteCounter counter = new ByteCounter();
         try {
             write(value, counter);
-        } catch (IOException tooDeep) {
-            throw new UncheckedIOException(tooDeep);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
         return new HttpBody() {
             @Override

@@ -1,21 +1,24 @@
 package io.zookit.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.io.SerializedString;
 import io.zookit.model.Escapes;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * Writes maps, collections, numbers, booleans and null as JSON. Any other value is written as a string, and so are NaN and infinity, which
@@ -24,8 +27,16 @@ import org.jspecify.annotations.Nullable;
 public final class JsonWriter {
     private static final long JAVASCRIPT_INTEGER_MAX = 1L << 53;
     private static final char DELETE = 0x7f;
-    private static final JsonFactory JACKSON =
-            JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
+    private static final JsonFactory JACKSON = JsonFactory.builder()
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .build();
+    private static final ObjectWriteContext INDENTING = new ObjectWriteContext.Base() {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+        }
+    };
 
     /** The layout and escaping of the output. */
     public enum Style {
@@ -47,44 +58,57 @@ public final class JsonWriter {
     /** Returns a value as JSON text. */
     public static String text(@Nullable Object value, Style style) {
         StringWriter text = new StringWriter();
-        try {
-            write(value, style, text);
-        } catch (IOException tooDeep) {
-            throw new UncheckedIOException(tooDeep);
-        }
+        writeDocument(value, style, text);
         return text.toString();
     }
 
     /** Writes a value without holding its whole text in memory, and flushes the writer. */
     public static void write(@Nullable Object value, Style style, Writer out) throws IOException {
-        JsonGenerator json = JACKSON.createGenerator(out).setCharacterEscapes(new ControlEscapes(style == Style.ASCII));
-        generate(value, style, style == Style.INDENTED ? json.useDefaultPrettyPrinter() : json);
+        try {
+            writeDocument(value, style, out);
+        } catch (JacksonIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private static void writeDocument(@Nullable Object value, Style style, Writer out) {
+        JsonGenerator json = JACKSON.createGenerator(
+                        style == Style.INDENTED ? INDENTING : ObjectWriteContext.empty(), out)
+                .setCharacterEscapes(new ControlEscapes(style == Style.ASCII));
+        generate(value, style, json);
         // After a failure, closing would complete the brackets and make a partial result look whole.
         json.close();
     }
 
-    private static void generate(@Nullable Object value, Style style, JsonGenerator json) throws IOException {
-        if (value instanceof Map<?, ?> map) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                json.writeFieldName(String.valueOf(entry.getKey()));
-                generate(entry.getValue(), style, json);
+    private static void generate(@Nullable Object value, Style style, JsonGenerator json) {
+        switch (value) {
+            case null -> json.writeNull();
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    json.writeName(String.valueOf(entry.getKey()));
+                    generate(entry.getValue(), style, json);
+                }
+                json.writeEndObject();
             }
-            json.writeEndObject();
-        } else if (value instanceof Collection<?> list) {
-            json.writeStartArray();
-            for (Object element : list) {
-                generate(element, style, json);
+            case Collection<?> list -> {
+                json.writeStartArray();
+                for (Object element : list) {
+                    generate(element, style, json);
+                }
+                json.writeEndArray();
             }
-            json.writeEndArray();
-        } else if (style == Style.JAVASCRIPT
-                && value instanceof Long number
-                && (number > JAVASCRIPT_INTEGER_MAX || number < -JAVASCRIPT_INTEGER_MAX)) {
-            json.writeString(number.toString());
-        } else {
-            json.writeObject(
-                    value == null || value instanceof Boolean || value instanceof Number ? value : value.toString());
+            case Boolean flag -> json.writeBoolean(flag);
+            case Number number when isRepresentable(number, style) -> json.writeNumber(number.toString());
+            default -> json.writeString(value.toString());
         }
+    }
+
+    private static boolean isRepresentable(Number number, Style style) {
+        if (style == Style.JAVASCRIPT && number instanceof Long integer) {
+            return integer >= -JAVASCRIPT_INTEGER_MAX && integer <= JAVASCRIPT_INTEGER_MAX;
+        }
+        return Double.isFinite(number.doubleValue());
     }
 
     /** Adds the control characters that JSON allows in a string, and surrogates, because UTF-8 cannot encode an unpaired one. */
@@ -96,9 +120,7 @@ public final class JsonWriter {
 
         ControlEscapes(boolean asciiOnly) {
             this.asciiOnly = asciiOnly;
-            // Jackson's own escapes have uppercase digits, and its option for lowercase would require version 2.14.
-            Arrays.setAll(
-                    ascii, each -> each == DELETE || ascii[each] == ESCAPE_STANDARD ? ESCAPE_CUSTOM : ascii[each]);
+            ascii[DELETE] = ESCAPE_STANDARD;
         }
 
         @Override

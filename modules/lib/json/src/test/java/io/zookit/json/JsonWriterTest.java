@@ -1,8 +1,11 @@
 package io.zookit.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.json.JsonWriter.Style;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,33 @@ class JsonWriterTest {
     void compactOutputHasNoWhitespace() {
         Object value = new TreeMap<>(Map.of("a", Arrays.asList(1, null, List.of()), "b", Map.of(), "c", true));
         assertEquals("{\"a\":[1,null,[]],\"b\":{},\"c\":true}", JsonWriter.text(value, Style.COMPACT));
+    }
+
+    @Test
+    void indentedOutputHasTheLayoutOfZooKeepersAdminServer() {
+        Object value = new TreeMap<>(Map.of("a", List.of(1, Map.of("b/", true)), "c", Map.of(), "d", List.of()));
+        assertEquals("""
+                {
+                  "a" : [ 1, {
+                    "b/" : true
+                  } ],
+                  "c" : { },
+                  "d" : [ ]
+                }""".replace("\n", System.lineSeparator()), JsonWriter.text(value, Style.INDENTED));
+    }
+
+    @Test
+    void onlyFiniteNumbersAreWrittenWithoutQuotes() {
+        assertEquals(
+                "[0.1,1.0E10,-7,\"NaN\",\"-Infinity\"]",
+                JsonWriter.text(List.of(0.1f, 1e10, (byte) -7, Double.NaN, Float.NEGATIVE_INFINITY), Style.COMPACT));
+    }
+
+    @Test
+    void aFailureOfTheWriterIsAnIoException() throws IOException {
+        Writer closed = Writer.nullWriter();
+        closed.close();
+        assertThrows(IOException.class, () -> JsonWriter.write(List.of(1), Style.COMPACT, closed));
     }
 
     @Test

@@ -32,9 +32,9 @@ class LayoutRulesTest {
             Map.entry("spi", Set.of("io.zookit.model")),
             Map.entry("disk", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("jobs", Set.of()),
-            Map.entry("json", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
+            Map.entry("json", Set.of("io.zookit.model", "tools.jackson.core")),
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
-            Map.entry("export", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
+            Map.entry("export", Set.of("io.zookit.model", "tools.jackson.core")),
             Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.pipeline", "org.slf4j")),
             Map.entry("snapshot-format", Set.of("io.zookit.spi", "io.zookit.model")),
             Map.entry(

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Tells the distribution's jars from those that a user has added to {@code lib/}, by the rules of {@code find_libraries} in zkEnv.sh. */
 final class DistributionJars {
     private static final Pattern LIBRARY =
-            Pattern.compile("(disruptor|jackson-core(?=-[0-2])|jline-(?:native|reader|terminal|terminal-jni)"
+            Pattern.compile("(disruptor|jackson-core(?=-3)|jline-(?:native|reader|terminal|terminal-jni)"
                     + "|logback-(?:classic|core)|picocli|slf4j-api)-([0-9].*)\\.jar");
 
     private DistributionJars() {}

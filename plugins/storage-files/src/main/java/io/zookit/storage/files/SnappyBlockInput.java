@@ -1,7 +1,7 @@
 package io.zookit.storage.files;
 
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ final class SnappyBlockInput extends InputStream {
 
     private static final int HEADER_BYTES = 16;
 
-    private final SnappyDecompressor decompressor = new SnappyDecompressor();
+    private final SnappyJavaDecompressor decompressor = new SnappyJavaDecompressor();
     private final InputStream in;
     private ByteBuffer block = ByteBuffer.allocate(0);
 
@@ -57,7 +57,7 @@ final class SnappyBlockInput extends InputStream {
             int length = checked(whole(prefix, Integer.BYTES).getInt(), 1);
             byte[] compressed = whole(in.readNBytes(length), length).array();
             try {
-                byte[] bytes = new byte[checked(SnappyDecompressor.getUncompressedLength(compressed, 0), 0)];
+                byte[] bytes = new byte[checked(decompressor.getUncompressedLength(compressed, 0), 0)];
                 block = ByteBuffer.wrap(
                         bytes, 0, decompressor.decompress(compressed, 0, length, bytes, 0, bytes.length));
             } catch (MalformedInputException malformed) {

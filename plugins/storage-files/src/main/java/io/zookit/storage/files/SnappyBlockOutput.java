@@ -1,6 +1,6 @@
 package io.zookit.storage.files;
 
-import io.airlift.compress.snappy.SnappyCompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
 import java.io.DataOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.io.OutputStream;
  * the oldest compatible version, and then each block of raw Snappy data after its length. Numbers are big-endian. Each write ends a block, so
  * the caller buffers. Not thread-safe.
  *
- * <p>snappy-java itself is not used. It unpacks a native library, so snapshots would not open where the temporary directory is read-only or
+ * <p>Neither snappy-java nor aircompressor's native codec is used. They unpack a native library, so snapshots would not open where the temporary directory is read-only or
  * mounted with {@code noexec}, and {@code zookit-embedded} could not relocate it.
  */
 final class SnappyBlockOutput extends FilterOutputStream {
@@ -22,7 +22,7 @@ final class SnappyBlockOutput extends FilterOutputStream {
     /** The uncompressed size of a block, which is the default of snappy-java. */
     static final int BLOCK_BYTES = 32 * 1024;
 
-    private final SnappyCompressor compressor = new SnappyCompressor();
+    private final SnappyJavaCompressor compressor = new SnappyJavaCompressor();
     private final byte[] compressed = new byte[compressor.maxCompressedLength(BLOCK_BYTES)];
     private final DataOutputStream data = new DataOutputStream(out);
 
