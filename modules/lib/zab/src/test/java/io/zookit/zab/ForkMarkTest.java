@@ -154,10 +154,28 @@ class ForkMarkTest {
     void aCandidateContinuesAnOlderCopyOfItsRun() {
         for (NodeHistory candidate : List.of(
                 electedAfterARun("empty AMONG_EMPTY", "has-run"),
-                electedAfterARun("empty AMONG_EMPTY", "branches a:1/6-1/7"),
-                electedAfterARun("empty ALWAYS", ""))) {
+                electedAfterARun("empty AMONG_EMPTY", "branches a:1/6-1/7"))) {
             candidate.assertEffect("from 5 ACKEPOCH 1/7 current 1", "to 5: DIFF");
         }
+    }
+
+    @Test
+    void aCandidateRecordsNoConflictBeforeTheVoterHasComparedItsRun() {
+        NodeHistory candidate = electedAfterARun("empty AMONG_EMPTY", "")
+                .then("up 2", "vote 2 LOOKING 2 1/7 round 1 epoch 1")
+                .then("learner 6", "from 6 FOLLOWERINFO accepted 1 server 2");
+        String effects = candidate.effectsOf("from 6 ACKEPOCH 1/7 current 1").toString();
+        assertFalse(effects.contains("CONFLICT") || effects.contains("DIFF"), effects);
+    }
+
+    @Test
+    void zooKeeperGetsASnapshotInPlaceOfItsRivalTransactionsBeforeTheLeaderServes() {
+        electedAfterARun("empty ALWAYS", "").assertEffect("from 5 ACKEPOCH 1/7 current 1", "to 5: SNAP");
+        electedAfterARun("empty AMONG_EMPTY", "")
+                .then("from 5 ACKEPOCH 1/5 current 1", "log-sent 5", "saved 2 2")
+                .then("up 2", "vote 2 LOOKING 3 1/9 round 1 epoch 1")
+                .then("learner 6", "from 6 FOLLOWERINFO accepted 1 server 2")
+                .assertEffect("from 6 ACKEPOCH 1/6 current 1", "to 6: SNAP");
     }
 
     @Test

@@ -220,7 +220,9 @@ final class Discovery {
                 || !peers.endsInsideUnsharedRun(learner)) {
             return false;
         }
-        if (peers.lastVoteOf(id) == null) {
+        // An earlier notification may predate the voter's comparison of the runs.
+        ReceivedVote vote = peers.lastVoteOf(id);
+        if (vote == null || vote.leader() != members.self()) {
             learners.drop(learner, "may lack the standalone writes of this server, and its vote has not arrived");
         } else {
             storage.fork().recordConflict();

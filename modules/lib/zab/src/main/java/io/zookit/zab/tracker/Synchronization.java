@@ -69,8 +69,12 @@ public final class Synchronization {
                 // Until a quorum has the history, send the log regardless of its length: no newer snapshot can be taken
                 // yet, and the quorum may need this learner.
                 broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
-        if (broadcast.hasBegun() && peers.endsInsideUnsharedRun(learner)) {
-            plan = SyncPlan.snapshot(learner.lastZxid() + 1, log.history().upTo(committed), logMax);
+        if (peers.endsInsideUnsharedRun(learner)) {
+            if (broadcast.hasBegun()) {
+                plan = SyncPlan.snapshot(learner.lastZxid() + 1, log.history().upTo(committed), logMax);
+            } else if (!learner.supportsSessionFencing() && offerStoredSnapshot(learner)) {
+                return;
+            }
         } else if (plan.truncate() && needsSnapshotToRollBack(learner, committed)) {
             if (broadcast.hasBegun() || !members.isVoter(learner.serverId())) {
                 plan = SyncPlan.snapshot(learner.lastZxid(), log.history().upTo(committed), logMax);
