@@ -43,7 +43,7 @@ final class CommandGroups implements IHelpSectionRenderer {
                     List.of("move-leader", "drain", "roll", "member", "reload", "takeover")),
             new Group("Undo a mistake", List.of("history", "read", "export", "recover", "undelete")),
             new Group("Back up, restore and free disk space", List.of("backup", "restore", "purge")),
-            new Group("Configure a server", List.of("check-config", "shadow", "keys", "plugin")),
+            new Group("Configure a server", List.of("check-config", "shadow", "keys", "digest", "plugin")),
             new Group(
                     "Inspect and verify data",
                     List.of("verify", "summary", "dump", "log", "snapshot", "compare", "subtree")),

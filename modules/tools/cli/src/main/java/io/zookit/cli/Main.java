@@ -12,6 +12,7 @@ import io.zookit.cli.common.TlsOptions;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.cli.config.CheckConfigCommand;
+import io.zookit.cli.config.DigestCommand;
 import io.zookit.cli.config.KeysCommand;
 import io.zookit.cli.config.PluginCommand;
 import io.zookit.cli.config.ShadowCommand;
@@ -121,6 +122,7 @@ public final class Main implements ToolContext {
             CheckConfigCommand.class,
             ShadowCommand.class,
             KeysCommand.class,
+            DigestCommand.class,
             PluginCommand.class,
             CommandLine.HelpCommand.class);
 
