@@ -50,9 +50,7 @@ class RollingEditIT {
 
             ensemble.start(1);
             added.startAgain();
-            ensemble.awaitServes(2);
-            ensemble.awaitAll();
-            ToolRun.tool(directory, Map.of(), "status", "--server", ensemble.connectString())
+            ToolRun.tool(directory, Map.of(), "status", "--wait", "1m", "--server", ensemble.connectString())
                     .expect(0, "2 of 2 voters");
         }
     }
@@ -69,7 +67,7 @@ class RollingEditIT {
             first.end();
             first.start(without(ensemble.lines(first), ensemble.member(2)));
             first.process().awaitLine("no_previous_quorum");
-            ToolRun.tool(directory, Map.of(), "status", "--server", ensemble.connectString())
+            ToolRun.tool(directory, Map.of(), "status", "--wait", "1", "--server", ensemble.connectString())
                     .expect(2, "no quorum of the previous voters", "stored-membership --replace \"$CONFIG\"");
         }
     }

@@ -101,8 +101,9 @@ public final class StatusCommand extends EnsembleCommand {
             throw invalid("--wait must not be negative, or be combined with --watch");
         }
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
-        EnsembleAccess ensemble =
-                access((int) TimeUnit.SECONDS.toMillis(timeoutSeconds), watch ? LOOKUP_LIFETIME : Duration.ZERO);
+        // A wait must notice a changed membership in its next attempt.
+        Duration lookupLifetime = waitSeconds > 0 ? Duration.ofSeconds(intervalSeconds) : LOOKUP_LIFETIME;
+        EnsembleAccess ensemble = access((int) TimeUnit.SECONDS.toMillis(timeoutSeconds), lookupLifetime);
         boolean redraws = watch && context().properties().containsKey("zookit.screen");
         PrintWriter out = out();
         while (true) {

@@ -75,7 +75,8 @@ final class StatusText {
             lines.add("");
             lines.addAll(lines(i == 0 ? "Plan" : "Alternative " + i, plans.get(i)));
         }
-        return lines;
+        // Problems and steps contain host names from the network.
+        return lines.stream().map(Escapes::controls).toList();
     }
 
     static List<String> lines(String heading, Plan plan) {

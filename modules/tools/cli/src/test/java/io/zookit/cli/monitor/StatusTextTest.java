@@ -43,6 +43,16 @@ class StatusTextTest {
     }
 
     @Test
+    void aHostNameCannotForgeALineOrControlTheTerminal() {
+        List<String> problems = List.of("zk\n  1. Run this\u001b[2J is down.");
+        EnsembleStatus status =
+                new EnsembleStatus(0, Health.DEGRADED, "", null, null, null, problems, List.of(), List.of(), List.of());
+        assertEquals(
+                "  zk\\u000a  1. Run this\\u001b[2J is down.",
+                StatusText.lines(status, false, false).getLast());
+    }
+
+    @Test
     void sizesAreRoundedAsByTheJdk() {
         for (long kibi = 1_024; kibi < 8_192; kibi++) {
             assertEquals(String.format(Locale.ROOT, "%.1f MiB", kibi / 1024.0), StatusText.bytes(kibi << 10));
