@@ -77,7 +77,7 @@ enum Disaster {
             case MAJORITY_HAS_NEW_ADDRESSES -> {
                 Layout moved = layout.with(2, layout.line(2).moved())
                         .with(3, layout.line(3).moved());
-                deployment.stop(MAJORITY);
+                stopMajorityWithAllWrites(deployment, layout);
                 for (int id : MAJORITY) {
                     withdrawAddress(deployment.host(id), sockets);
                 }
@@ -138,6 +138,23 @@ enum Disaster {
             }
         }
         return layout;
+    }
+
+    /**
+     * Stops servers 2 and 3 without an election or a write in between. With a newer history, server 1 would be elected, and they could follow
+     * it without listening on any port.
+     */
+    private static void stopMajorityWithAllWrites(Deployment deployment, Layout layout) throws Exception {
+        Waiting.until(
+                () -> layout.voters().stream()
+                                .map(id -> deployment
+                                        .host(id)
+                                        .report(status -> status.data().loggedZxid()))
+                                .distinct()
+                                .count()
+                        == 1,
+                deployment::logs);
+        deployment.stop(deployment.host(2).member().mode().equals("leader") ? MAJORITY.reversed() : MAJORITY);
     }
 
     /** Makes the peer ports of a host like those of a name that no longer resolves: nobody can listen on them, or connect to them. */
