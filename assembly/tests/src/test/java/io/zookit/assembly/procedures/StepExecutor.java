@@ -94,6 +94,7 @@ final class StepExecutor {
                     host.setKnownWrites(Set.of());
                 });
             case CHECK_DISK,
+                    CHECK_LINES,
                     CHECK_CREDENTIALS,
                     CREATE_INITIALIZE,
                     RESYNC,

@@ -15,7 +15,6 @@ import io.zookit.health.MemberStatus.Digest;
 import io.zookit.health.MemberStatus.Integrity;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -179,9 +178,7 @@ record DataPlans(RunningMembers members) {
                 .orElse(List.of());
         List<Long> remaining = without(members.ids(), removed);
         List<Long> others = without(remaining, survivor);
-
         plan.keeping(survivor).on(absentVoters(id), KEEP_STOPPED).on(members.ids(), STOP);
-
         if (members.standalone().contains(id)) {
             members.membership(id).ifPresent(lines -> plan.setLines(survivor, members.withAddresses(lines), members));
         }
@@ -241,7 +238,7 @@ record DataPlans(RunningMembers members) {
         return plan.on(ids.stream().filter(members::reconfigEnabled).toList(), RemedyAction.REPLACE_MEMBERSHIP);
     }
 
-    private Collection<Long> absentVoters(long id) {
+    private List<Long> absentVoters(long id) {
         return members.absent(members.membership(id).map(EnsembleConfig::voters).orElse(List.of()));
     }
 }

@@ -36,7 +36,7 @@ public record Plan(
     public record Step(RemedyAction action, List<Long> servers, List<String> command, List<String> lines) {
         /** Returns the instruction with its {@link #shell} command. */
         public String text() {
-            String target = names(servers) + (action == RemedyAction.STOP_DUPLICATE ? ", at " + lines.get(0) : "");
+            String target = names(servers) + (action == RemedyAction.STOP_DUPLICATE ? ", at " + lines.getFirst() : "");
             return action.describe(target) + ": " + shell();
         }
 
@@ -44,7 +44,7 @@ public record Plan(
         public String shell() {
             // Without --config, the scripts would not read the zookeeper-env.sh and java.env beside that file.
             String options = command.contains(RemedyAction.CONFIG) ? " --config \"$(dirname \"$CONFIG\")\"" : "";
-            String line = command.get(0)
+            String line = command.getFirst()
                     + options
                     + command.stream().skip(1).map(word -> " " + quoted(word)).collect(Collectors.joining());
             return action == RemedyAction.WAIT ? "until " + line + "; do sleep 1; done" : line;

@@ -60,9 +60,9 @@ public final class Planner {
             return planner.combine(planner.problems());
         }
         List<Plan> plans = new ArrayList<>();
-        Member newest = serverAt(status, status.sides().get(0).get(0));
+        Member newest = serverAt(status, status.sides().getFirst().getFirst());
         for (List<Endpoint> side : status.sides()) {
-            boolean comesFirst = hasMoreWrites(serverAt(status, side.get(0)), newest);
+            boolean comesFirst = hasMoreWrites(serverAt(status, side.getFirst()), newest);
             plans.addAll(comesFirst ? 0 : plans.size(), new Planner(status, side).keepSide(side));
         }
         return alternativeHistories(plans);
@@ -95,7 +95,7 @@ public final class Planner {
 
     /** Returns the plan that resolves a split brain in favor of one side. */
     private List<Plan> keepSide(List<Endpoint> side) {
-        Member leader = serverAt(status, side.get(0));
+        Member leader = serverAt(status, side.getFirst());
         // Servers that wait with other lines could form a quorum of their own once their ids are free.
         List<Long> losers = members.ids(server -> server.state() == MemberState.SERVING
                 ? !side.contains(server.address())
@@ -104,7 +104,7 @@ public final class Planner {
                         || server.report().hasOtherLinesThan(leader.report()));
         return combine(List.of(
                 duplicates(),
-                members.ids(server -> side.get(0).equals(server.address())).stream()
+                members.ids(server -> side.getFirst().equals(server.address())).stream()
                         .map(id -> dataPlans.keepLeader(id, losers))
                         .toList()));
     }
@@ -114,7 +114,7 @@ public final class Planner {
         List<List<Plan>> problems = new ArrayList<>(List.of(duplicates()));
         if (members.ids(server -> server.report().waiting() != null).isEmpty()
                 && members.standalone().isEmpty()) {
-            status.members().stream().forEach(server -> problems.add(forShadow(server)));
+            status.members().forEach(server -> problems.add(forShadow(server)));
             return problems;
         }
         problems.add(forStorage(members.waitingFor(STORAGE_STALLED), members.waitingFor(REPAIR_BLOCKED)));
@@ -139,7 +139,7 @@ public final class Planner {
     private List<Plan> combine(List<List<Plan>> all) {
         List<List<Plan>> problems =
                 all.stream().filter(plans -> !plans.isEmpty()).toList();
-        List<Plan> first = problems.stream().map(plans -> plans.get(0)).toList();
+        List<Plan> first = problems.stream().map(plans -> plans.getFirst()).toList();
         List<Plan> combined = new ArrayList<>();
         first.stream().reduce(Plan::followedBy).ifPresent(combined::add);
         for (int i = 0; i < problems.size(); i++) {
@@ -448,7 +448,7 @@ public final class Planner {
                     !members.waitingFor(NO_QUORUM).isEmpty() || isQuorum(config, members.waitingFor(CANNOT_JOIN));
             List<Plan> forData = disconnected ? List.of() : withoutEnoughData(config);
             if (forData.isEmpty()) {
-                plans.add(0, reconnectAll(reconnect, List.of()));
+                plans.addFirst(reconnectAll(reconnect, List.of()));
             }
             plans.addAll(forData);
         }
@@ -483,7 +483,7 @@ public final class Planner {
                 .on(forked, MOVE_DATA, START)
                 .build();
         return Plan.concat(
-                orderHistories(rejoin, members.get(intact.get(0)), forked),
+                orderHistories(rejoin, members.get(intact.getFirst()), forked),
                 forced.stream().filter(plan -> !forked.containsAll(plan.kept())).toList());
     }
 
@@ -535,7 +535,7 @@ public final class Planner {
         }
         List<Long> completing = members.neededVoters(config, empty);
         List<Long> needed = completing.isEmpty() ? empty.stream().limit(1).toList() : completing;
-        String source = newest.isEmpty() ? "an empty tree" : members.describeData(newest.get(0));
+        String source = newest.isEmpty() ? "an empty tree" : members.describeData(newest.getFirst());
         return needed.isEmpty()
                 ? List.of()
                 : List.of(new PlanBuilder(

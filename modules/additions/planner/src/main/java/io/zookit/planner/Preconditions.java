@@ -13,6 +13,10 @@ final class Preconditions {
     private static final Set<RemedyAction> EDITS =
             Set.of(RemedyAction.SET_LINES, RemedyAction.RESTORE_LINES, RemedyAction.FORCE_QUORUM);
 
+    private static final String HOW_TO_GET_ADDRESSES =
+            " The members withhold their addresses. For a plan that has them, add memb to 4lw.commands.whitelist,"
+                    + " restart that member, and run zkTool.sh status again.";
+
     private Preconditions() {}
 
     /** Returns a plan with its preconditions, whose checks precede all other steps. */
@@ -22,6 +26,15 @@ final class Preconditions {
         if (!replaced.isEmpty()) {
             steps.add(new Plan.Step(RemedyAction.CHECK_DISK, replaced, RemedyAction.CHECK_DISK.command(), List.of()));
         }
+        plan.steps().stream()
+                .filter(step -> step.lines().stream().anyMatch(line -> line.contains(PlanBuilder.UNKNOWN_ADDRESS)))
+                .findFirst()
+                .map(edit -> new Plan.Step(
+                        RemedyAction.CHECK_LINES,
+                        edit.servers(),
+                        Plan.concat(RemedyAction.CHECK_LINES.command(), edit.lines()),
+                        edit.lines()))
+                .ifPresent(steps::add);
         steps.sort(Comparator.comparing(step -> !step.action().isCheck()));
         List<String> needs = new ArrayList<>(plan.preconditions());
         members.standalone()
@@ -34,11 +47,6 @@ final class Preconditions {
         if (!edited.isEmpty()) {
             needs.add("You may change zoo.cfg on " + Plan.names(edited)
                     + ". If it is read-only, a step prints the cp command that completes it.");
-        }
-        if (!servers(steps, step -> step.shell().contains(PlanBuilder.UNKNOWN_ADDRESS))
-                .isEmpty()) {
-            needs.add("You have replaced " + PlanBuilder.UNKNOWN_ADDRESS + " in the steps, and added any client port."
-                    + " No member reports these addresses; see \"Member status\" in docs/reference/admin-commands.md.");
         }
         List<Long> withTool =
                 servers(steps, step -> step.command().containsAll(List.of("zkTool.sh", RemedyAction.CONFIG)));
@@ -56,6 +64,9 @@ final class Preconditions {
         String servers = Plan.names(step.servers());
         List<Long> full = members.ids(server ->
                 server.report().raises(Alarm.DISK_LOW) || server.report().raises(Alarm.SAVE_FAILING));
+        boolean withheld = !members.ids(server -> server.report().config().isEmpty()
+                        && server.report().membership().isPresent())
+                .isEmpty();
         return Optional.ofNullable(
                 switch (step.action()) {
                     case QUERY ->
@@ -72,6 +83,9 @@ final class Preconditions {
                                 + ", and its connections to the election and quorum ports.";
                     case CHECK_CREDENTIALS ->
                         "ZK_AUTH has the credentials of a superuser; see \"Credentials\" in docs/runbook.md.";
+                    case CHECK_LINES ->
+                        "You have replaced " + PlanBuilder.UNKNOWN_ADDRESS + " in all steps, and added any client port."
+                                + (withheld ? HOW_TO_GET_ADDRESSES : " No member reports these addresses.");
                     case CHECK_DISK ->
                         "A second copy of the data fits on " + servers + ", because the old data is kept."
                                 + (full.isEmpty() ? "" : " Free disk space on " + Plan.names(full) + ".");

@@ -29,6 +29,7 @@ public enum RemedyAction {
     RAISE_INIT_LIMIT("Check the configuration of %s", "zkTool.sh check-config CONFIG --config-only"),
     CHECK_ACCESS("Check the configuration of %s", "zkTool.sh check-config CONFIG --config-only"),
     CHECK_CREDENTIALS("Check that you may add members to %s", "zkTool.sh member check --server ADDRESSES"),
+    CHECK_LINES("Check the completed server.N entries on %s", "zkTool.sh set-members CONFIG --dry-run"),
     CHECK_DISK("Check the disk space and the permissions on %s", "zkTool.sh resync CONFIG --dry-run");
 
     /** The placeholder in a {@link #command} for the {@code zoo.cfg} of the server on which it runs. */

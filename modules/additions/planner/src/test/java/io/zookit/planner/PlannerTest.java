@@ -251,6 +251,11 @@ class PlannerTest {
                         "server.4=HOST:QUORUM_PORT:ELECTION_PORT:observer",
                         "standaloneEnabled=false"),
                 step(2, RemedyAction.SET_LINES).lines());
+        // The placeholders must stop the plan before it moves data.
+        assertEquals(
+                step(2, RemedyAction.SET_LINES).lines(),
+                step(2, RemedyAction.CHECK_LINES).lines());
+        assertTrue(plans().get(2).preconditions().toString().contains("add memb to 4lw.commands.whitelist"));
     }
 
     @Test
@@ -262,6 +267,7 @@ class PlannerTest {
         assertEquals(
                 "server.1=HOST:QUORUM_PORT:ELECTION_PORT:participant;0.0.0.0:2181",
                 linesOf(0, 2).get(0));
+        assertTrue(plans().get(0).preconditions().toString().contains("No member reports these addresses"));
     }
 
     @Test
@@ -340,7 +346,7 @@ class PlannerTest {
                 .forEach(id -> waiting(id, CONFLICT_WITHOUT_LEADER)
                         .set("member_ids", "1,2,3,version=" + version)
                         .set("zxid", id == 1 ? 5 : 0));
-        assertPlans("stop 23, move_data 23, " + step + "start 23; keeps 1");
+        assertPlans(step.replace("set", "check") + "stop 23, move_data 23, " + step + "start 23; keeps 1");
     }
 
     @Test
@@ -505,7 +511,7 @@ class PlannerTest {
     void anEditBeforeTheFirstWriteCanBeUndone() {
         lines = lines("1");
         waiting(1, NO_PREVIOUS_QUORUM).memberIds("previous_member_ids", THREE).set("zxid", 0);
-        assertPlans("stop 1, restore_lines 123, start 123");
+        assertPlans("check_lines 123, stop 1, restore_lines 123, start 123");
     }
 
     @Test
@@ -614,7 +620,7 @@ class PlannerTest {
         waiting(4, NO_PREVIOUS_QUORUM).set("zxid", 0);
         absent(MemberState.DOWN, 5);
         assertPlans(
-                "stop 14, restore_lines 123, start 123",
+                "check_lines 123, stop 14, restore_lines 123, start 123",
                 "stop 14, replace_membership 1, create_initialize 4, start 1, start 4; keeps 1");
         old.memberIds("previous_member_ids", lines("1", "2", "5"));
         assertEquals(Remedy.START_VOTERS, plans().get(0).remedy());

@@ -126,6 +126,8 @@ class ResyncTest {
 
             member.tool("set-members", "server.1=HOST:QUORUM_PORT:ELECTION_PORT")
                     .expect(2, "Nothing was changed");
+            member.tool("set-members", "--dry-run", "server.1=HOST:QUORUM_PORT:ELECTION_PORT")
+                    .expect(2, "Nothing was changed");
             member.tool("set-members", "dataDir=/elsewhere").expect(2, "is not a server.N");
             member.tool("set-members", lines.toArray(String[]::new)).expect(0, "The old configuration is kept");
             member.tool("resync", "--force").expect(0, "The old data is kept");

@@ -162,7 +162,7 @@ record ResyncTarget(
         }
     }
 
-    /** Returns whether the configured server lines must be changed to match the ensemble.  */
+    /** Returns whether the configured server lines must be changed to match the ensemble. */
     private boolean needsOtherLines() {
         boolean otherVotersMatch = MembershipDifferences.between(
                         otherVoters(configuredMembership()), otherVoters(members))

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Replaces the membership in a configuration file, as the plans of {@code status} require. */
@@ -33,6 +34,9 @@ public final class SetMembersCommand extends ToolCommand {
             paramLabel = "LINE",
             description = "A server.N, group.N, weight.N or standaloneEnabled entry, as KEY=VALUE.")
     private List<String> lines = new ArrayList<>();
+
+    @Option(names = "--dry-run", description = "Only check that the server would start with these entries.")
+    private boolean dryRun;
 
     @Override
     public Integer call() throws IOException {
@@ -55,6 +59,10 @@ public final class SetMembersCommand extends ToolCommand {
             throw new ToolException(
                     "The server would not start as a member with these entries. " + errors + "Nothing was changed.",
                     ExitCodes.INVALID);
+        }
+        if (dryRun) {
+            out().println("The entries are valid.");
+            return ExitCodes.NORMAL;
         }
         ConfigurationEdit edit = new ConfigurationEdit(file, config.dataDir(), text);
         edit.apply(edit.prepare(System.currentTimeMillis()), out());
