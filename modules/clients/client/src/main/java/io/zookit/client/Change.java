@@ -20,7 +20,7 @@ public sealed interface Change {
     @SuppressWarnings("ArrayRecordComponent")
     record Create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis)
             implements Change {
-        /** Creates a persistent znode with the client's {@linkplain ClientOptions#withDefaultAcl default ACL}. */
+        /** Creates a persistent znode with the client's {@linkplain ClientOptions#DEFAULT_ACL default ACL}. */
         public Create(String path, byte @Nullable [] data) {
             this(path, data, CreateMode.PERSISTENT, DefaultAcl.OMITTED, 0);
         }

@@ -218,7 +218,7 @@ public final class Client implements AutoCloseable {
      * Returns whether the session, and with it every ephemeral znode it owns, cannot have expired. That is the case while the client is connected
      * and less than two thirds of the session timeout have passed since it <em>sent</em> the last request that a server acknowledged. The result is
      * false after a long process pause, after packet loss in either direction, and as soon as {@link #close} is called. It becomes true again when
-     * a server acknowledges a newer request.
+     * a server acknowledges a newer request. A long-lived client reports on its current session, so check a lock or a {@link #session} view instead.
      *
      * <p>With Zookit servers this holds for every session timeout. Apache ZooKeeper servers keep responding for
      * {@code syncLimit} ticks after they lose contact with the leader, so with those servers the guarantee needs a
@@ -281,7 +281,7 @@ public final class Client implements AutoCloseable {
         return servers.chroot();
     }
 
-    /** Creates a znode with the {@linkplain ClientOptions#withDefaultAcl default ACL} and returns its path, including the sequence number if it is sequential. */
+    /** Creates a znode with the {@linkplain ClientOptions#DEFAULT_ACL default ACL} and returns its path, including the sequence number if it is sequential. */
     public CompletableFuture<String> create(String path, byte @Nullable [] data, CreateMode mode) {
         return create(path, data, mode, series.defaultAcl, 0);
     }

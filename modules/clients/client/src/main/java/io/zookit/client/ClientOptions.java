@@ -1,8 +1,6 @@
 package io.zookit.client;
 
-import io.zookit.model.Acl;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -18,7 +16,6 @@ import java.util.function.Consumer;
  * @param troubleListener receives the reasons why the client cannot connect, on the callback thread. Called once per
  *     outage, after all servers have been tried
  * @param properties TLS and SASL settings, named like the system properties of Apache ZooKeeper's client
- * @param defaultAcl see {@link #withDefaultAcl}; empty if it is not set
  */
 public record ClientOptions(
         String servers,
@@ -26,8 +23,7 @@ public record ClientOptions(
         boolean readOnly,
         Consumer<SessionState> stateListener,
         Consumer<String> troubleListener,
-        Map<String, String> properties,
-        List<Acl> defaultAcl) {
+        Map<String, String> properties) {
     /**
      * The property that, if {@code true}, requests an administrative session. A server that an operator has drained of
      * clients, and a leader with {@code leaderServes=no}, accept only such sessions. The property grants no permission.
@@ -66,23 +62,13 @@ public record ClientOptions(
     public static final String TOKEN_SCHEME = "zookit.client.tokenScheme";
 
     /**
-     * The property with the default ACL, as comma-separated entries of the form {@code scheme:id:permissions}, such as {@code auth::cdrwa}.
-     * {@link #withDefaultAcl} takes precedence.
+     * The property with the ACL of znodes that {@code create}, {@code createWithParents} and {@link Change.Create} create without an explicit one.
+     * Its entries have the form {@code scheme:id:permissions}, such as {@code auth::cdrwa}, and are separated by commas. Without it, those znodes
+     * are open to everyone. Recipes ignore it.
      */
     public static final String DEFAULT_ACL = "zookit.client.defaultAcl";
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-
-    /** Creates options without a default ACL. */
-    public ClientOptions(
-            String servers,
-            Duration sessionTimeout,
-            boolean readOnly,
-            Consumer<SessionState> stateListener,
-            Consumer<String> troubleListener,
-            Map<String, String> properties) {
-        this(servers, sessionTimeout, readOnly, stateListener, troubleListener, properties, List.of());
-    }
 
     /** Creates options without a listener for connection failures. */
     public ClientOptions(
@@ -101,48 +87,31 @@ public record ClientOptions(
 
     /** Returns a copy with another connect string. */
     public ClientOptions withServers(String others) {
-        return new ClientOptions(
-                others, sessionTimeout, readOnly, stateListener, troubleListener, properties, defaultAcl);
+        return new ClientOptions(others, sessionTimeout, readOnly, stateListener, troubleListener, properties);
     }
 
     /** Returns a copy with another session timeout. */
     public ClientOptions withSessionTimeout(Duration timeout) {
-        return new ClientOptions(servers, timeout, readOnly, stateListener, troubleListener, properties, defaultAcl);
+        return new ClientOptions(servers, timeout, readOnly, stateListener, troubleListener, properties);
     }
 
     /** Returns a copy that accepts or rejects read-only servers. */
     public ClientOptions withReadOnly(boolean accepted) {
-        return new ClientOptions(
-                servers, sessionTimeout, accepted, stateListener, troubleListener, properties, defaultAcl);
+        return new ClientOptions(servers, sessionTimeout, accepted, stateListener, troubleListener, properties);
     }
 
     /** Returns a copy with another state listener. */
     public ClientOptions withStateListener(Consumer<SessionState> listener) {
-        return new ClientOptions(servers, sessionTimeout, readOnly, listener, troubleListener, properties, defaultAcl);
+        return new ClientOptions(servers, sessionTimeout, readOnly, listener, troubleListener, properties);
     }
 
     /** Returns a copy with another listener for connection failures. */
     public ClientOptions withTroubleListener(Consumer<String> listener) {
-        return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, listener, properties, defaultAcl);
+        return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, listener, properties);
     }
 
     /** Returns a copy with other TLS and SASL properties. */
     public ClientOptions withProperties(Map<String, String> given) {
-        return new ClientOptions(
-                servers, sessionTimeout, readOnly, stateListener, troubleListener, Map.copyOf(given), defaultAcl);
-    }
-
-    /**
-     * Returns a copy with the ACL of znodes that {@code create}, {@code createWithParents} and {@link Change.Create} create without an explicit
-     * one. Recipes ignore it. Without a default ACL, those znodes are open to everyone.
-     *
-     * @throws IllegalArgumentException if the ACL is empty
-     */
-    public ClientOptions withDefaultAcl(List<Acl> acl) {
-        if (acl.isEmpty()) {
-            throw new IllegalArgumentException("The default ACL is empty");
-        }
-        return new ClientOptions(
-                servers, sessionTimeout, readOnly, stateListener, troubleListener, properties, List.copyOf(acl));
+        return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, troubleListener, Map.copyOf(given));
     }
 }

@@ -14,13 +14,12 @@ final class DefaultAcl {
     /** @throws IllegalArgumentException if the property is malformed */
     static List<Acl> of(ClientOptions options) {
         String text = options.properties().get(ClientOptions.DEFAULT_ACL);
-        if (!options.defaultAcl().isEmpty() || text == null) {
-            return options.defaultAcl().isEmpty() ? Acl.OPEN_UNSAFE : options.defaultAcl();
-        }
         try {
-            return AclText.split(text).stream()
-                    .map(entry -> AclText.parse(entry.strip()))
-                    .toList();
+            return text == null
+                    ? Acl.OPEN_UNSAFE
+                    : AclText.split(text).stream()
+                            .map(entry -> AclText.parse(entry.strip()))
+                            .toList();
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException(
                     "Invalid " + ClientOptions.DEFAULT_ACL + ": " + malformed.getMessage(), malformed);

@@ -28,18 +28,11 @@ class DefaultAclTest {
         return options.withProperties(Map.of(ClientOptions.DEFAULT_ACL, acl));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void appliesWhereTheCallerSpecifiesNoAclButNotToRecipes(boolean byProperty, @TempDir Path directory) {
+    @Test
+    void appliesWhereTheCallerSpecifiesNoAclButNotToRecipes(@TempDir Path directory) {
         try (LocalServer server = new LocalServer(directory);
                 Client client = Client.connect(
-                        byProperty
-                                ? withProperty(ClientOptions.of(server.connectString()), "auth::cdrwa, world:anyone:r")
-                                : withProperty(
-                                        ClientOptions.of(server.connectString())
-                                                .withDefaultAcl(
-                                                        List.of(Acl.CREATOR_ALL.get(0), Acl.READ_UNSAFE.get(0))),
-                                        "world:anyone:cdrwa"))) {
+                        withProperty(ClientOptions.of(server.connectString()), "auth::cdrwa, world:anyone:r"))) {
             BlockingClient zk = client.blocking();
             zk.authenticate("digest", "app:secret".getBytes(UTF_8));
             zk.create("/short", null, CreateMode.PERSISTENT);
@@ -65,11 +58,5 @@ class DefaultAclTest {
         String message = assertThrows(IllegalArgumentException.class, () -> new SteppedClient(options, warning -> {}))
                 .getMessage();
         assertTrue(message.contains(ClientOptions.DEFAULT_ACL), message);
-    }
-
-    @Test
-    void anEmptyAclIsRejected() {
-        assertThrows(
-                IllegalArgumentException.class, () -> ClientOptions.of("any").withDefaultAcl(List.of()));
     }
 }
