@@ -3,18 +3,13 @@ package io.zookit.recipes;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A candidate of {@link Election#campaign}. It waits for the lead and watches its session on a thread of its own, which sends no request during
  * a term. Thread-safe.
  */
 public final class Candidacy implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Candidacy.class);
-
     /** The application's code for the start of a term. */
     @FunctionalInterface
     public interface Elected {
@@ -27,101 +22,52 @@ public final class Candidacy implements AutoCloseable {
         void lead(long token) throws Exception;
     }
 
-    private final String path;
-    private final Supplier<Election> join;
+    private final Client client;
+    private final Election election;
     private final Elected elected;
     private final Runnable lost;
     private final RetryLoop loop;
-    private final Runnable closeListener = this::close;
+    private volatile @Nullable Term term;
 
-    // Guarded by this.
-    private @Nullable Election election;
-    private @Nullable Term term;
-
-    private Candidacy(Client client, String path, Supplier<Election> join, Elected elected, Runnable lost) {
-        this.path = path;
-        this.join = join;
+    Candidacy(Client client, String path, Election election, Elected elected, Runnable lost) {
+        this.client = client;
+        this.election = election;
         this.elected = elected;
         this.lost = lost;
         this.loop = new RetryLoop(client, "The candidacy in " + path);
-        this.election = join.get();
     }
 
-    static Candidacy start(Client client, String path, Supplier<Election> join, Elected elected, Runnable lost) {
-        Candidacy candidacy = new Candidacy(client, path, join, elected, lost);
-        client.addCloseListener(candidacy.closeListener);
-        candidacy.loop.start(candidacy::attempt, () -> {
-            candidacy.resign();
-            client.removeCloseListener(candidacy.closeListener);
+    Candidacy start() {
+        Runnable closeListener = () -> close(true);
+        client.addCloseListener(closeListener);
+        loop.start(this::attempt, () -> {
+            election.close();
+            client.removeCloseListener(closeListener);
         });
-        return candidacy;
+        return this;
     }
 
     /** Returns whether a term has started and is certain to continue. It turns false before {@code lost} is called. */
-    public synchronized boolean isLeader() {
-        return term != null && loop.isActive() && term.isCertain();
+    public boolean isLeader() {
+        Term last = term;
+        return last != null && last.isCertain();
     }
 
     /** Waits for the lead, and serves one term. */
     private boolean attempt() throws InterruptedException {
-        Election joined = joined();
-        if (!loop.isActive()) {
-            return true;
-        }
         try (ChangeSignal signal = loop.signal()) {
-            joined.awaitLead();
-            Term next = new Term(joined.entry(), signal, loop::isActive);
-            try {
-                if (next.prepare() && begin(next)) {
-                    next.serve(elected, lost);
-                }
-            } finally {
-                next.close();
-            }
-            if (next.failure() != null) {
-                resign();
-                throw new IllegalStateException("The leader has thrown an exception", next.failure());
-            }
-        } catch (ClientException failure) {
-            if (failure.code() != ErrorCode.NO_NODE) {
-                throw failure;
-            }
-            LOG.warn("Another client has deleted the candidate's znode in {}. Joining again", path);
-            resign();
-        }
-        return false;
-    }
-
-    private Election joined() {
-        synchronized (this) {
-            if (election != null) {
-                return election;
-            }
-        }
-        Election next = join.get();
-        synchronized (this) {
-            election = next;
-        }
-        return next;
-    }
-
-    /** Publishes a term, unless the candidacy is closed. Either the term does not start, or {@link #close} waits for it. */
-    private synchronized boolean begin(Term next) {
-        boolean isActive = loop.isActive();
-        if (isActive) {
+            election.awaitLead();
+            Term next = new Term(election.latestEntry(), signal, loop::isActive);
+            // A concurrent close either finds this term and waits for it, or prevents the call of the leader.
             term = next;
-        }
-        return isActive;
-    }
-
-    private void resign() {
-        Election resigning;
-        synchronized (this) {
-            resigning = election;
-            election = null;
-        }
-        if (resigning != null) {
-            resigning.close();
+            next.serve(elected, lost);
+            return false;
+        } catch (ClientException failure) {
+            if (failure.code() == ErrorCode.NO_NODE) {
+                // Another client has deleted the candidate's znode. The next attempt joins again.
+                election.latestEntry().close();
+            }
+            throw failure;
         }
     }
 
@@ -131,13 +77,14 @@ public final class Candidacy implements AutoCloseable {
      */
     @Override
     public void close() {
+        close(false);
+    }
+
+    private void close(boolean endsSession) {
         loop.close();
-        Term last;
-        synchronized (this) {
-            last = term;
-        }
-        if (last == null || last.awaitEnd()) {
-            resign();
+        Term last = term;
+        if (last == null || last.awaitEnd(endsSession)) {
+            election.close();
         }
     }
 }

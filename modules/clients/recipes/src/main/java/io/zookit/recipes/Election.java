@@ -52,24 +52,11 @@ public final class Election implements AutoCloseable {
     public static Election join(Client client, String path, String name, @Nullable List<Acl> acl) {
         byte[] data = name.getBytes(StandardCharsets.UTF_8);
         List<Acl> ownAcl = acl == null ? null : List.copyOf(acl);
-        return new Election(
-                client, timeout -> append(client, path, data, ownAcl, new Deadline(client.environment(), timeout)));
-    }
-
-    private static WaitQueueEntry append(
-            Client client, String path, byte[] data, @Nullable List<Acl> acl, Deadline deadline) {
-        while (true) {
+        return new Election(client, timeout -> {
             Client session = client.direct().session();
-            try {
-                Requests requests =
-                        Requests.waiting(session, deadline.remaining()).withAcl(acl);
-                return WaitQueueEntry.append(session, requests, path, CANDIDATE, List.of(""), data);
-            } catch (ClientException failure) {
-                if (!Requests.isSessionReplaced(client, failure)) {
-                    throw failure;
-                }
-            }
-        }
+            Requests requests = Requests.waiting(session, timeout).withAcl(ownAcl);
+            return WaitQueueEntry.append(session, requests, path, CANDIDATE, List.of(""), data);
+        });
     }
 
     /**
@@ -81,8 +68,8 @@ public final class Election implements AutoCloseable {
      * another candidate can lead. If the session survives, the next term has the same token.
      *
      * @param elected starts a term. If it is still running at the end of the term, its thread is interrupted
-     * @param lost must stop the leader's work. It does not wait for an {@code elected} that is slow to return, and is then called a second time
-     *     after that has returned
+     * @param lost must stop the leader's work, and must be idempotent. It does not wait for an {@code elected} that is slow to return. Because
+     *     that may still start work, {@code lost} is then called a second time after it has returned
      */
     public static Candidacy campaign(
             Client client, String path, String name, Candidacy.Elected elected, Runnable lost) {
@@ -97,7 +84,7 @@ public final class Election implements AutoCloseable {
             Candidacy.Elected elected,
             Runnable lost,
             @Nullable List<Acl> acl) {
-        return Candidacy.start(client, path, () -> join(client, path, name, acl), elected, lost);
+        return new Candidacy(client, path, join(client, path, name, acl), elected, lost).start();
     }
 
     /**
@@ -117,42 +104,40 @@ public final class Election implements AutoCloseable {
     public boolean awaitLead(Duration patience) throws InterruptedException {
         Deadline deadline = new Deadline(client.environment(), patience);
         while (true) {
-            WaitQueueEntry waiting = Objects.requireNonNull(latest.get());
             try {
-                boolean leads = waiting.await(name -> true, Requests.waiting(waiting.session(), deadline.remaining()));
+                WaitQueueEntry waiting = joined(deadline);
+                boolean leads = waiting.await(_ -> true, Requests.waiting(waiting.session(), deadline.remaining()));
                 if (leads) {
                     entry = waiting;
                 }
                 return leads;
+            } catch (Deadline.ExceededException _) {
+                return false;
             } catch (ClientException failure) {
+                Requests.throwIfInterrupt(failure);
                 if (!Requests.isSessionReplaced(client, failure)) {
                     throw failure;
                 }
             }
-            if (!replace(waiting, deadline)) {
-                return false;
-            }
         }
     }
 
-    /** Replaces the entry of an expired session, unless another thread has. Returns false at the deadline. */
-    private boolean replace(WaitQueueEntry expired, Deadline deadline) throws InterruptedException {
-        try {
+    /** Returns the latest entry. First appends a new one if the session has been replaced, or a {@link Candidacy} has closed the entry. */
+    private WaitQueueEntry joined(Deadline deadline) {
+        WaitQueueEntry last = latestEntry();
+        if (!closed
+                && (last.isClosed()
+                        || (client.isLongLived() && last.session().state().isFinal()))) {
             WaitQueueEntry next = append.apply(deadline.remaining());
-            if (!latest.compareAndSet(expired, next) || closed) {
+            if (!latest.compareAndSet(last, next) || closed) {
                 next.close();
             }
-            return true;
-        } catch (Deadline.ExceededException exceeded) {
-            return false;
-        } catch (ClientException failure) {
-            Requests.throwIfInterrupt(failure);
-            throw failure;
         }
+        return latestEntry();
     }
 
-    WaitQueueEntry entry() {
-        return entry;
+    WaitQueueEntry latestEntry() {
+        return Objects.requireNonNull(latest.get());
     }
 
     /** Returns the fencing token, which is larger for each later leader. */
@@ -193,6 +178,6 @@ public final class Election implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Objects.requireNonNull(latest.get()).close();
+        latestEntry().close();
     }
 }

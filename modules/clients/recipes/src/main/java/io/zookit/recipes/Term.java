@@ -26,6 +26,7 @@ final class Term implements Consumer<WatchEvent> {
     private final BooleanSupplier isWanted;
     private final Thread candidateThread = Thread.currentThread();
     private final CompletableFuture<Boolean> leaderReturned = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> lossReported = new CompletableFuture<>();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     /** Set by whichever comes first: the call of the leader, or the end of the term. */
     private final AtomicBoolean isDecided = new AtomicBoolean();
@@ -34,23 +35,18 @@ final class Term implements Consumer<WatchEvent> {
     private volatile @Nullable Throwable failure;
     private volatile boolean isOver;
 
-    /** @param signal reports changes of the session state and of {@code isWanted} */
+    /**
+     * Watches the entry's znode, which must be the first in its queue.
+     *
+     * @param signal reports changes of the session state and of {@code isWanted}
+     */
     Term(WaitQueueEntry entry, ChangeSignal signal, BooleanSupplier isWanted) {
         this.entry = entry;
         this.session = entry.session();
         this.environment = session.environment();
         this.signal = signal;
         this.isWanted = isWanted;
-    }
-
-    /** Watches the entry's znode, and returns whether the term can start. If not, it pauses first. */
-    boolean prepare() throws InterruptedException {
         Requests.of(session).retry(() -> session.get(entry.path(), this));
-        if (remainingNanos() > 0) {
-            return true;
-        }
-        signal.await(marginNanos());
-        return false;
     }
 
     /** Ends the term, because the entry's znode may be gone. */
@@ -64,40 +60,58 @@ final class Term implements Consumer<WatchEvent> {
         return remainingNanos() > 0;
     }
 
-    /** Returns the exception with which the leader has ended the term. */
-    @Nullable
-    Throwable failure() {
-        return failure;
-    }
-
     private long remainingNanos() {
-        return isOver ? 0 : session.remainingCertainty().toNanos() - marginNanos();
+        return isOver || !isWanted.getAsBoolean()
+                ? 0
+                : session.remainingCertainty().toNanos() - marginNanos();
     }
 
     private long marginNanos() {
         return session.sessionTimeout().toNanos() / MARGINS_PER_TIMEOUT;
     }
 
-    /** Runs the term, and returns when both callbacks have returned. */
+    /**
+     * Runs the term, and returns when both callbacks have returned. Only pauses if the session is uncertain from the start.
+     *
+     * @throws IllegalStateException if the leader has thrown an exception during the term. The entry is then closed
+     */
     void serve(Candidacy.Elected elected, Runnable lost) throws InterruptedException {
+        try {
+            if (isCertain()) {
+                supervise(environment.startThread("zookit-leader", () -> lead(elected)), lost);
+            } else {
+                isOver = true;
+                signal.await(marginNanos());
+            }
+        } finally {
+            isOver = true;
+            ended.complete(true);
+            session.unwatch(entry.path(), this);
+        }
+        if (failure != null) {
+            entry.close();
+            throw new IllegalStateException("The leader has thrown an exception", failure);
+        }
+    }
+
+    private void supervise(Runnable interruptLeader, Runnable lost) throws InterruptedException {
         // The end of the term if no further response arrives. The session cannot expire earlier, even after a
         // disconnect.
-        long endNanos = environment.nanoTime() + remainingNanos();
-        Runnable interrupt = environment.startThread("zookit-leader", () -> lead(elected));
+        long endNanos = environment.nanoTime();
         try {
             while (true) {
                 long now = environment.nanoTime();
                 long nanos = remainingNanos();
-                endNanos = nanos > 0 ? now + nanos : endNanos;
-                if (nanos <= 0 || !isWanted.getAsBoolean()) {
+                if (nanos <= 0) {
                     break;
                 }
+                endNanos = now + nanos;
                 signal.await(nanos);
             }
         } finally {
             isOver = true;
             if (isDecided.getAndSet(true)) {
-                interrupt.run();
+                interruptLeader.run();
                 reportLoss(lost, endNanos);
             }
         }
@@ -109,7 +123,8 @@ final class Term implements Consumer<WatchEvent> {
         boolean hasReturned = environment.await(leaderReturned, Math.max(0, graceNanos));
         call(lost);
         if (!hasReturned) {
-            awaitLeader();
+            LOG.warn("The term of {} has ended, but its callback is still running. Waiting for it", entry.path());
+            environment.await(leaderReturned, Deadline.NO_LIMIT.toNanos());
             // The leader may have started its work after the first call.
             call(lost);
         }
@@ -136,45 +151,37 @@ final class Term implements Consumer<WatchEvent> {
         }
     }
 
-    private void awaitLeader() throws InterruptedException {
-        if (!environment.await(leaderReturned, session.sessionTimeout().toNanos())) {
-            LOG.warn("The former leader of {} ignores its interrupt. The candidate waits for it", entry.path());
-            environment.await(leaderReturned, Deadline.NO_LIMIT.toNanos());
-        }
-    }
-
     private void call(Runnable lost) {
         try {
             lost.run();
         } catch (RuntimeException | Error thrown) {
             LOG.error("The callback for the lost lead of {} threw an exception", entry.path(), thrown);
         }
+        lossReported.complete(true);
         // An interrupt that the callback leaves behind would end the candidacy.
         Thread.interrupted();
     }
 
-    /** Waits up to the session timeout until the callbacks have returned, unless one of them is the caller. Returns whether they have. */
-    boolean awaitEnd() {
-        Thread current = Thread.currentThread();
-        if (ended.isDone() || current == candidateThread || current == leaderThread) {
-            return ended.isDone();
+    /**
+     * Waits up to the session timeout until the callbacks have returned, unless one of them is the caller. Returns whether they have.
+     *
+     * @param endsSession whether the caller closes the session next. The leader then waits for {@code lost}, which must precede the next leader
+     */
+    boolean awaitEnd(boolean endsSession) {
+        boolean isLeader = Thread.currentThread() == leaderThread;
+        if (isLeader ? endsSession : Thread.currentThread() != candidateThread) {
+            awaitUninterruptibly(isLeader ? lossReported : ended, new Deadline(environment, session.sessionTimeout()));
         }
-        // A thread often closes its resources because it was interrupted, and must still wait then.
-        boolean wasInterrupted = Thread.interrupted();
-        try {
-            return environment.await(ended, session.sessionTimeout().toNanos());
-        } catch (InterruptedException interrupted) {
-            wasInterrupted = true;
-            return false;
-        } finally {
-            if (wasInterrupted) {
-                current.interrupt();
-            }
-        }
+        return ended.isDone();
     }
 
-    void close() {
-        ended.complete(true);
-        session.unwatch(entry.path(), this);
+    /** A thread often closes its resources because it was interrupted, and the end of the term interrupts the leader. */
+    private void awaitUninterruptibly(CompletableFuture<Boolean> future, Deadline deadline) {
+        try {
+            environment.await(future, deadline.remainingNanos());
+        } catch (InterruptedException _) {
+            awaitUninterruptibly(future, deadline);
+            Thread.currentThread().interrupt();
+        }
     }
 }

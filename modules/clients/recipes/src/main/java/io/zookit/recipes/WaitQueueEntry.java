@@ -3,6 +3,7 @@ package io.zookit.recipes;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ZnodePath;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,6 +68,10 @@ final class WaitQueueEntry implements AutoCloseable {
         return token;
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     /** Returns whether this entry is open and its session cannot have expired. */
     boolean isCertain() {
         return client.isSessionCertain() && !closed;
@@ -110,16 +115,10 @@ final class WaitQueueEntry implements AutoCloseable {
 
     private Optional<String> predecessor(Predicate<String> conflicts, Requests requests) {
         long own = SequentialNames.number(paths.get(0));
-        String predecessor = null;
-        long highest = -1;
-        for (String name : requests.retry(() -> client.children(parent, null)).names()) {
-            long number = SequentialNames.number(name);
-            if (number > highest && number < own && conflicts.test(name)) {
-                predecessor = name;
-                highest = number;
-            }
-        }
-        return Optional.ofNullable(predecessor);
+        return requests.retry(() -> client.children(parent, null)).names().stream()
+                .filter(name ->
+                        SequentialNames.number(name) >= 0 && SequentialNames.number(name) < own && conflicts.test(name))
+                .max(Comparator.comparingLong(SequentialNames::number));
     }
 
     /** Removes the entry in the background. */

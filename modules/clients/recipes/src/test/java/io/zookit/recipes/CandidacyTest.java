@@ -125,6 +125,22 @@ class CandidacyTest {
     }
 
     @Test
+    void aLeaderThatClosesTheClientInItsCallbackStopsFirst() throws Exception {
+        Semaphore closing = new Semaphore(0);
+        Semaphore returning = new Semaphore(0);
+        campaign(client, "first", _ -> {
+            closing.acquire();
+            client.close();
+            returning.acquireUninterruptibly();
+        });
+        assertCalls("first leads");
+        campaign(other, "second");
+        closing.release();
+        assertCalls("first stops", "second leads");
+        returning.release();
+    }
+
+    @Test
     void aLeaderCanResignInItsCallback() throws Exception {
         CompletableFuture<Candidacy> first = new CompletableFuture<>();
         first.complete(campaign(client, "first", token -> first.get().close()));
