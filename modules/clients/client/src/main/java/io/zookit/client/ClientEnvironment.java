@@ -27,9 +27,6 @@ public interface ClientEnvironment {
 
     /** Runs a task that may block on a new daemon thread, and returns the action that interrupts that thread. */
     default Runnable startThread(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread::interrupt;
+        return Thread.ofPlatform().name(name).daemon().start(task)::interrupt;
     }
 }

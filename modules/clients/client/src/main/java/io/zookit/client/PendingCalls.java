@@ -29,11 +29,6 @@ final class PendingCalls {
         unsent.add(call);
     }
 
-    /** Queues a request ahead of all others. */
-    void holdFirst(Call<?> call) {
-        unsent.addFirst(call);
-    }
-
     /** Assigns an xid to a request and records it as outstanding. */
     void send(Call<?> call) {
         call.xid = nextXid();

@@ -137,7 +137,7 @@ final class RequestDispatcher {
         List<byte[]> bodies = batches.bodies();
         bodies.forEach(body -> frames.write(Xid.SET_WATCHES, batches.operation(), body));
         if (needsSync) {
-            calls.holdFirst(syncCall());
+            send(syncCall(), now);
         }
         sendWaiting(now);
         return bodies.size();

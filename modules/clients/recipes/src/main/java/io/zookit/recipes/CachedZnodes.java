@@ -73,15 +73,13 @@ final class CachedZnodes {
             return;
         }
         if (!path.equals(root)) {
-            childrenByParent.computeIfPresent(
-                    ZnodePath.parent(path), (parent, paths) -> paths.remove(path) && paths.isEmpty() ? null : paths);
+            children(ZnodePath.parent(path)).remove(path);
         }
         List<String> parentsFirst = new ArrayList<>(List.of(path));
         for (int i = 0; i < parentsFirst.size(); i++) {
             parentsFirst.addAll(children(parentsFirst.get(i)));
         }
-        Collections.reverse(parentsFirst);
-        for (String removed : parentsFirst) {
+        for (String removed : parentsFirst.reversed()) {
             childrenByParent.remove(removed);
             listener.accept(new SubtreeCache.Update(removed, byPath.remove(removed), null));
         }

@@ -100,19 +100,15 @@ public final class Configuration implements AutoCloseable {
      */
     public static int publish(Client client, String path, UnaryOperator<byte @Nullable []> change) {
         // A lost write of an earlier session could still be executed after a read in the next one.
-        return publishInSession(client.session(), path, change);
-    }
-
-    private static int publishInSession(Client client, String path, UnaryOperator<byte @Nullable []> change) {
-        Requests requests = Requests.of(client);
+        Client session = client.direct().session();
+        Requests requests = Requests.of(session);
         RetryLimit limit = requests.retryLimit();
         while (true) {
-            Data old = requests.retry(() -> client.direct().get(path, null));
+            Data old = requests.retry(() -> session.get(path, null));
             int version = old.stat().version();
             byte[] wanted = change.apply(old.bytes());
             try {
-                return requests.await(client.direct().set(path, wanted, version))
-                        .version();
+                return requests.await(session.set(path, wanted, version)).version();
             } catch (ClientException failure) {
                 if (failure.code() == ErrorCode.BAD_VERSION) {
                     continue;
@@ -121,7 +117,7 @@ public final class Configuration implements AutoCloseable {
                 if (!failure.mayHaveHappened()) {
                     continue;
                 }
-                Data now = readAfter(failure, client, requests, path);
+                Data now = readAfter(failure, session, requests, path);
                 int writes = now.stat().version() - version;
                 if (writes == 0 || (writes == 1 && !Arrays.equals(now.bytes(), wanted))) {
                     continue;

@@ -77,7 +77,7 @@ public final class Group implements AutoCloseable {
                 return new Member(entry::delete);
             }
             Rejoining rejoining = new Rejoining(client, entry, join);
-            rejoining.start();
+            rejoining.repair();
             return new Member(rejoining::close);
         });
     }

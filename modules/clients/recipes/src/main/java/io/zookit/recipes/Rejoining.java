@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,34 +22,27 @@ final class Rejoining implements Consumer<WatchEvent> {
     private final String path;
     private final Supplier<Optional<Group.Entry>> join;
     private final RetryLoop loop;
-    /** Guarded by this. */
-    private Group.@Nullable Entry entry;
+    /** The znode that {@link #close} deletes. Null while the name may belong to another session. */
+    private final AtomicReference<Group.@Nullable Entry> entry;
 
     Rejoining(Client client, Group.Entry first, Supplier<Optional<Group.Entry>> join) {
         this.client = client.direct();
         this.path = first.path();
         this.join = join;
-        this.entry = first;
+        this.entry = new AtomicReference<>(first);
         this.loop = new RetryLoop(client, "The membership " + path);
-    }
-
-    void start() {
-        var _ = client.get(path, this).whenComplete((data, failure) -> {
-            if (failure != null) {
-                repair();
-            }
-        });
     }
 
     @Override
     public void accept(WatchEvent event) {
         if (event.type() == WatchEvent.Type.DELETED) {
-            replace(null);
+            entry.set(null);
         }
         repair();
     }
 
-    private void repair() {
+    /** Watches the znode, and joins again if it is missing. */
+    void repair() {
         if (loop.isActive()) {
             loop.start(this::attempt, () -> {
                 if (!loop.isActive()) {
@@ -59,12 +53,14 @@ final class Rejoining implements Consumer<WatchEvent> {
     }
 
     private boolean attempt() {
+        Group.Entry before = entry.get();
         Optional<Data> found = Requests.waiting(client, Deadline.NO_LIMIT).ifExists(() -> client.get(path, this));
-        if (found.isEmpty()) {
-            replace(null);
-            join.get().ifPresent(this::replace);
-        } else if (found.get().stat().ephemeralOwner() != client.sessionId()) {
-            replace(null);
+        if (found.isEmpty() && loop.isActive()) {
+            entry.set(null);
+            join.get().ifPresent(entry::set);
+        } else if (found.isPresent() && found.get().stat().ephemeralOwner() != client.sessionId()) {
+            // The watch may have fired already, and another thread may have joined.
+            entry.compareAndSet(before, null);
             LOG.warn(
                     "The name {} is in use by session 0x{}. Joining again when it is free",
                     path,
@@ -73,16 +69,10 @@ final class Rejoining implements Consumer<WatchEvent> {
         return found.isPresent();
     }
 
-    private synchronized Group.@Nullable Entry replace(Group.@Nullable Entry next) {
-        Group.Entry previous = entry;
-        entry = next;
-        return previous;
-    }
-
     void close() {
         loop.close();
         client.unwatch(path, this);
-        Group.Entry last = replace(null);
+        Group.Entry last = entry.getAndSet(null);
         if (last != null) {
             last.delete();
         }

@@ -18,16 +18,10 @@ final class SequentialNames {
 
     /** Returns the sequence number at the end of a name or path, or -1 if it has none. */
     static long number(String name) {
-        if (name.length() < DIGITS) {
-            return -1;
-        }
-        long number = 0;
-        for (int i = name.length() - DIGITS; i < name.length(); i++) {
+        long number = name.length() < DIGITS ? -1 : 0;
+        for (int i = name.length() - DIGITS; number >= 0 && i < name.length(); i++) {
             int digit = name.charAt(i) - '0';
-            if (digit < 0 || digit > 9) {
-                return -1;
-            }
-            number = 10 * number + digit;
+            number = digit >= 0 && digit <= 9 ? 10 * number + digit : -1;
         }
         return number;
     }

@@ -11,6 +11,7 @@ import io.zookit.model.ZnodePath;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -39,7 +40,8 @@ final class SubtreeReader {
         LIST
     }
 
-    private record Request(Step step, String path) {}
+    /** @param isScan whether the request belongs to a scan, which descends into cached znodes too */
+    private record Request(Step step, String path, boolean isScan) {}
 
     private final Client client;
     private final String root;
@@ -49,12 +51,13 @@ final class SubtreeReader {
     private final Consumer<WatchEvent> watcher = this::changed;
     private final Consumer<SessionState> sessionListener;
     private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
-    /** The unsent requests of the scan, which descends into cached znodes too. */
-    private final Set<Request> scanQueue = new LinkedHashSet<>();
+    /** The unsent requests, at most one of each kind for a path. */
+    private final SequencedSet<Request> queue = new LinkedHashSet<>();
 
-    private final Set<Request> changeQueue = new LinkedHashSet<>();
     private int inFlight;
-    private int scansInFlight;
+    /** The number of scan requests that are queued or in flight. */
+    private int scanRequests;
+
     private boolean isRecursive = true;
     /** Whether a request has failed, and the backoff has not ended. */
     private boolean isPaused;
@@ -68,7 +71,7 @@ final class SubtreeReader {
         this.znodes = znodes;
         this.failed = failed;
         this.backoff = new Backoff(client);
-        this.sessionListener = state -> scan();
+        this.sessionListener = _ -> scan();
     }
 
     /** Returns the future of the first complete scan. Its failure is not passed to the listener. */
@@ -85,13 +88,7 @@ final class SubtreeReader {
     private void scan() {
         isLive = false;
         isPaused = false;
-        Request first = new Request(isRecursive ? Step.WATCH : Step.READ, root);
-        // An expiry reports each one-time watch, and clearing a set takes time in proportion to its largest size.
-        if (!scanQueue.contains(first)) {
-            scanQueue.clear();
-            changeQueue.clear();
-            scanQueue.add(first);
-        }
+        enqueue(isRecursive ? Step.WATCH : Step.READ, root, true);
         sendQueued();
     }
 
@@ -103,58 +100,58 @@ final class SubtreeReader {
                 while (!znodes.accepts(path)) {
                     path = ZnodePath.parent(path);
                 }
-                changeQueue.add(new Request(Step.READ, path));
+                enqueue(Step.READ, path, false);
             }
-            case CHILDREN_CHANGED -> changeQueue.add(new Request(Step.LIST, path));
+            case CHILDREN_CHANGED -> enqueue(Step.LIST, path, false);
             case DELETED -> {
-                changeQueue.remove(new Request(Step.READ, path));
-                removed(path, changeQueue);
+                queue.remove(new Request(Step.READ, path, false));
+                removed(path, false);
             }
             default -> scan();
         }
         sendQueued();
     }
 
+    private void enqueue(Step step, String path, boolean isScan) {
+        scanRequests += queue.add(new Request(step, path, isScan)) && isScan ? 1 : 0;
+    }
+
     private void sendQueued() {
-        while (!isStopped && !isPaused && inFlight < IN_FLIGHT_MAX && client.state() != SessionState.CONNECTING) {
-            Set<Request> queue = scanQueue.isEmpty() ? changeQueue : scanQueue;
-            if (queue.isEmpty()) {
-                break;
-            }
-            Request request = queue.iterator().next();
-            queue.remove(request);
-            send(request, queue);
+        while (!isStopped
+                && !isPaused
+                && !queue.isEmpty()
+                && inFlight < IN_FLIGHT_MAX
+                && client.state() != SessionState.CONNECTING) {
+            send(queue.removeFirst());
         }
-        if (!isLive && !isStopped && scanQueue.isEmpty() && scansInFlight == 0) {
+        if (!isLive && !isStopped && scanRequests == 0) {
             isLive = true;
             loaded.complete(true);
         }
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private void send(Request request, Set<Request> queue) {
-        boolean isScan = queue == scanQueue;
+    private void send(Request request) {
+        boolean isScan = request.isScan();
         String path = request.path();
         Consumer<WatchEvent> oneTime = isRecursive ? null : watcher;
         inFlight++;
-        scansInFlight += isScan ? 1 : 0;
         CompletableFuture<Void> applied = switch (request.step()) {
             case WATCH ->
                 RecursiveWatch.trySet(client, root, () -> client.watch(root, WatchMode.PERSISTENT_RECURSIVE, watcher))
                         .thenAccept(this::watchTried);
-            case AWAIT_ROOT -> client.stat(root, watcher).thenRun(() -> queue.add(new Request(Step.READ, root)));
+            case AWAIT_ROOT -> client.stat(root, watcher).thenRun(() -> enqueue(Step.READ, root, isScan));
             case READ -> client.get(path, oneTime).thenAccept(data -> read(path, data, isScan));
             case LIST -> client.children(path, oneTime).thenAccept(found -> listed(path, found.names(), isScan));
         };
-        var _ = applied.whenComplete((done, failure) -> {
+        var _ = applied.whenComplete((_, failure) -> {
             inFlight--;
-            scansInFlight -= isScan ? 1 : 0;
+            scanRequests -= isScan ? 1 : 0;
             if (isStopped) {
                 removeWatchesIfIdle();
             } else if (failure == null) {
                 backoff.reset();
             } else {
-                requestFailed(request, queue, failure);
+                requestFailed(request, failure);
             }
             sendQueued();
         });
@@ -166,7 +163,7 @@ final class SubtreeReader {
             // An earlier server may have accepted the watch.
             client.unwatch(root, watcher);
         }
-        scanQueue.add(new Request(Step.READ, root));
+        enqueue(Step.READ, root, true);
     }
 
     private void read(String path, Data data, boolean isScan) {
@@ -177,7 +174,7 @@ final class SubtreeReader {
         if (isRecursive && data.stat().numChildren() == 0) {
             listed(path, List.of(), isScan);
         } else if (isNew || isScan) {
-            (isScan ? scanQueue : changeQueue).add(new Request(Step.LIST, path));
+            enqueue(Step.LIST, path, isScan);
         }
     }
 
@@ -189,28 +186,28 @@ final class SubtreeReader {
         for (String name : names) {
             String child = ZnodePath.child(path, name);
             if (!gone.remove(child) || isScan) {
-                (isScan ? scanQueue : changeQueue).add(new Request(Step.READ, child));
+                enqueue(Step.READ, child, isScan);
             }
         }
         gone.forEach(znodes::remove);
     }
 
-    private void removed(String path, Set<Request> queue) {
+    private void removed(String path, boolean isScan) {
         znodes.remove(path);
         if (!isRecursive && path.equals(root)) {
-            queue.add(new Request(Step.AWAIT_ROOT, root));
+            enqueue(Step.AWAIT_ROOT, root, isScan);
         }
     }
 
-    private void requestFailed(Request request, Set<Request> queue, Throwable failure) {
+    private void requestFailed(Request request, Throwable failure) {
         String path = request.path();
         if (Backoff.hasCode(failure, ErrorCode.NO_NODE)
                 || (Backoff.hasCode(failure, ErrorCode.NO_AUTH) && !path.equals(root))) {
             if (request.step() != Step.AWAIT_ROOT) {
-                removed(path, queue);
+                removed(path, request.isScan());
             }
         } else if (Backoff.isTransient(client, failure)) {
-            queue.add(request);
+            enqueue(request.step(), path, request.isScan());
             if (!isPaused) {
                 isPaused = true;
                 backoff.retry(failure, this::resume);
@@ -218,10 +215,11 @@ final class SubtreeReader {
         } else {
             stop();
             ClientException cause = Backoff.cause(failure);
-            if (!loaded.completeExceptionally(cause == null ? failure : cause) && cause != null) {
-                failed.accept(cause);
-            } else if (cause == null) {
+            if (cause == null) {
                 LOG.error("The cache of {} has stopped", root, failure);
+                loaded.completeExceptionally(failure);
+            } else if (!loaded.completeExceptionally(cause)) {
+                failed.accept(cause);
             }
         }
     }
