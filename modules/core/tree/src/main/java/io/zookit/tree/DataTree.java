@@ -323,7 +323,7 @@ public final class DataTree implements TreeReader {
             case Txn.CloseSession close -> closeSession(header, close, listener);
             case Txn.Rejected rejected -> Outcome.rejected(rejected);
             case Txn.CreateSession _ -> Outcome.withoutZnode(txn);
-            default -> throw new IllegalStateException("a multi inside a multi");
+            case Txn.Multi _ -> throw new IllegalStateException("a multi inside a multi");
         };
     }
 

@@ -350,7 +350,6 @@ public final class EnsembleMember implements EnsembleConsensus {
                     members.snapshotTaken();
                 }
                 case ConsensusEvent.DataDiverged _ -> node.dataDiverged();
-                default -> throw new IllegalStateException("unhandled event: " + event);
             }
         }
 

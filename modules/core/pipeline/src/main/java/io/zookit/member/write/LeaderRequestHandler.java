@@ -138,7 +138,6 @@ public final class LeaderRequestHandler {
             case Move move -> owners.move(move.learner(), move.move());
             case Revalidation check -> owners.revalidate(check.learner(), check.sessionId(), check.timeoutMillis());
             case Malformed malformed -> prepare.reject(malformed.sessionId(), malformed.cxid(), malformed.error());
-            default -> throw new IllegalStateException("unhandled request: " + request);
         }
     }
 

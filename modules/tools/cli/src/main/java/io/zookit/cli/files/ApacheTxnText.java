@@ -71,7 +71,6 @@ final class ApacheTxnText {
                 multi.parts().stream()
                         .map(part -> name(part.type()) + ":" + body(part))
                         .collect(Collectors.joining(";"));
-            default -> "";
         };
     }
 
