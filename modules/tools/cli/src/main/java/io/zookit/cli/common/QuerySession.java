@@ -81,7 +81,7 @@ public final class QuerySession implements ControlChannel, AutoCloseable {
         try {
             return JuteReader.of(Client.await(client.control(action, argument, payload)));
         } catch (ClientException failure) {
-            throw new ToolException(reasons.apply(failure.code()).orElse(String.valueOf(failure.getMessage())));
+            throw new ToolException(reasons.apply(failure.code()).orElse(Console.reason(failure) + "."));
         }
     }
 
