@@ -113,6 +113,7 @@ class FlatLayoutTest {
         assertEquals(
                 Set.of("version-2/snapshot.0000000000000000"), snapshots.files().keySet());
         server.tool("summary").expect(0, "snapshots: 0");
+        server.tool("purge").expect(0, "left: snapshots [], log from 0x1");
 
         delete(server, "txn/.*");
         assertThrows(StorageException.class, server::start);

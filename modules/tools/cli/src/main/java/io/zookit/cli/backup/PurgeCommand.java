@@ -202,23 +202,22 @@ public final class PurgeCommand extends ToolCommand {
             }
             // The first purge has made room for the snapshot.
             Optional<String> failure = reclaim ? reclaim(data, storage) : Optional.empty();
-            Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
-            if (archive.isPresent()) {
-                // The file names of this storage do not show what is left.
-                printKept(archive.get().snapshots().zxids(), logFiles(storage));
-            } else {
-                printChanges(before, data.directory().files());
-            }
+            printChanges(before, data.directory().files(), storage);
             failure.ifPresent(this::reportIncomplete);
             return true;
         }
     }
 
-    private void printChanges(Map<Path, Long> before, List<Path> after) {
+    private void printChanges(Map<Path, Long> before, List<Path> after, Storage storage) {
         DateFormat time = DateFormat.getDateTimeInstance();
         before.keySet().removeAll(Set.copyOf(after));
         before.forEach((file, changed) -> out().println("Removing file: " + time.format(changed) + "\t" + file));
-        printKept(zxids(after, "snapshot."), zxids(after, "log."));
+        List<Long> named = zxids(after, "snapshot.");
+        // Only the storage can interpret other file names, and recognize the placeholder of mapdb at zxid 0.
+        Optional<StorageArchive> archive = after.isEmpty() || named.contains(0L) ? storage.archive() : Optional.empty();
+        archive.ifPresentOrElse(
+                files -> printKept(files.snapshots().zxids(), logFiles(storage)),
+                () -> printKept(named, zxids(after, "log.")));
     }
 
     /** Returns a message if the log could not be deleted. */
