@@ -26,16 +26,17 @@ final class MultiRequests {
         RequestEncoder.Multi multi = new RequestEncoder.Multi();
         for (Change change : changes) {
             String path = toServer.apply(change);
-            if (change instanceof Change.Create create) {
-                multi.add(
-                        RequestEncoder.createOperation(create.mode()),
-                        RequestEncoder.create(path, create.data(), create.acl(), create.mode(), create.ttlMillis()));
-            } else if (change instanceof Change.SetData set) {
-                multi.add(OpCode.SET_DATA, RequestEncoder.setData(path, set.data(), set.version()));
-            } else if (change instanceof Change.Delete delete) {
-                multi.add(OpCode.DELETE, RequestEncoder.pathAndInt(path, delete.version()));
-            } else if (change instanceof Change.Check check) {
-                multi.add(OpCode.CHECK, RequestEncoder.pathAndInt(path, check.version()));
+            switch (change) {
+                case Change.Create create ->
+                    multi.add(
+                            RequestEncoder.createOperation(create.mode()),
+                            RequestEncoder.create(
+                                    path, create.data(), create.acl(), create.mode(), create.ttlMillis()));
+                case Change.SetData set ->
+                    multi.add(OpCode.SET_DATA, RequestEncoder.setData(path, set.data(), set.version()));
+                case Change.Delete delete ->
+                    multi.add(OpCode.DELETE, RequestEncoder.pathAndInt(path, delete.version()));
+                case Change.Check check -> multi.add(OpCode.CHECK, RequestEncoder.pathAndInt(path, check.version()));
             }
         }
         return multi.finish();

@@ -31,21 +31,20 @@ final class PluginSources {
     }
 
     private static void add(PluginSource source, Discovery discovery, List<Problem> problems) {
-        if (source instanceof PluginSource.Directories root) {
-            discovery.addDirectories(root.root(), null, List.of());
-        } else if (source instanceof ReadDirectories read) {
-            discovery.addDirectories(read.root(), read.directories(), read.problems());
-        } else if (source instanceof PluginSource.Services services) {
-            discovery.addCandidates(ProviderLoader.ofApplication(services.loader(), problems));
-        } else if (source instanceof PluginSource.LayerServices services) {
-            discovery.addCandidates(ProviderLoader.ofApplication(services.layer(), problems));
-        } else if (source instanceof PluginSource.Instances instances) {
-            discovery.addCandidates(ProviderLoader.ofInstances(instances.providers(), problems));
-        } else if (source instanceof LoadedPlugins loaded) {
-            add(loaded.origin(), discovery, problems);
-        } else if (source instanceof PluginSource.Several several) {
-            for (PluginSource each : several.sources()) {
-                add(each, discovery, problems);
+        switch (source) {
+            case PluginSource.Directories root -> discovery.addDirectories(root.root(), null, List.of());
+            case ReadDirectories read -> discovery.addDirectories(read.root(), read.directories(), read.problems());
+            case PluginSource.Services services ->
+                discovery.addCandidates(ProviderLoader.ofApplication(services.loader(), problems));
+            case PluginSource.LayerServices services ->
+                discovery.addCandidates(ProviderLoader.ofApplication(services.layer(), problems));
+            case PluginSource.Instances instances ->
+                discovery.addCandidates(ProviderLoader.ofInstances(instances.providers(), problems));
+            case LoadedPlugins loaded -> add(loaded.origin(), discovery, problems);
+            case PluginSource.Several several -> {
+                for (PluginSource each : several.sources()) {
+                    add(each, discovery, problems);
+                }
             }
         }
     }

@@ -422,7 +422,8 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
             case SynchronizationStarted _ -> roles.synchronizationStarted();
             case DataIncomplete _ -> roles.dataIncomplete();
             case OutageShared outage -> retention.outageShared(outage.shared());
-            default -> throw new IllegalStateException("unhandled event: " + event);
+            case Waiting _, RepairRefused _, ClientAddressChanged _, Stopped _ ->
+                throw new IllegalStateException("not an event for the state thread: " + event);
         }
     }
 

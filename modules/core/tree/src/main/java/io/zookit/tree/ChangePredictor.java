@@ -20,20 +20,19 @@ final class ChangePredictor {
     }
 
     void add(TxnHeader header, Txn txn) {
-        if (txn instanceof Txn.SetData set) {
-            setData(header, set);
-        } else if (txn instanceof Txn.Create create) {
-            create(header, create);
-        } else if (txn instanceof Txn.Delete delete) {
-            delete(header.zxid(), delete.path());
-        } else if (txn instanceof Txn.SetAcl setAcl) {
-            setAcl(header, setAcl);
-        } else if (txn instanceof Txn.CloseSession close) {
-            closeSession(header, close);
-        } else if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
-            for (Txn part : multi.parts()) {
-                add(header, part);
+        switch (txn) {
+            case Txn.SetData set -> setData(header, set);
+            case Txn.Create create -> create(header, create);
+            case Txn.Delete delete -> delete(header.zxid(), delete.path());
+            case Txn.SetAcl setAcl -> setAcl(header, setAcl);
+            case Txn.CloseSession close -> closeSession(header, close);
+            case Txn.Multi multi
+            when !multi.isRejected() -> {
+                for (Txn part : multi.parts()) {
+                    add(header, part);
+                }
             }
+            case Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.Rejected _ -> {}
         }
     }
 

@@ -111,18 +111,19 @@ public final class TreeReplacement {
      * the next pass handles those writes.
      */
     private static boolean isApplicable(Txn txn, PendingTree pending) {
-        if (txn instanceof Txn.Create create) {
-            PendingZnode parent = pending.find(ZnodePath.parent(create.path()));
-            return parent != null && !parent.isEphemeral() && pending.find(create.path()) == null;
-        }
-        if (txn instanceof Txn.Delete delete) {
-            PendingZnode live = pending.find(delete.path());
-            return live != null && live.childCount() == 0;
-        }
-        if (txn instanceof Txn.SetData change) {
-            return pending.find(change.path()) != null;
-        }
-        return !(txn instanceof Txn.SetAcl change) || pending.find(change.path()) != null;
+        return switch (txn) {
+            case Txn.Create create -> {
+                PendingZnode parent = pending.find(ZnodePath.parent(create.path()));
+                yield parent != null && !parent.isEphemeral() && pending.find(create.path()) == null;
+            }
+            case Txn.Delete delete -> {
+                PendingZnode live = pending.find(delete.path());
+                yield live != null && live.childCount() == 0;
+            }
+            case Txn.SetData change -> pending.find(change.path()) != null;
+            case Txn.SetAcl change -> pending.find(change.path()) != null;
+            default -> true;
+        };
     }
 
     private void execute(Step step, DataTree committed, PendingTree pending) {

@@ -276,55 +276,47 @@ public final class QuorumCodec {
                 writer.writeBoolean(revalidated.valid());
                 writeNoIds(writer);
             }
-            default -> writeRare(writer, message);
-        }
-    }
-
-    /** Writes the messages that are sent once per connection or reconfiguration. */
-    private static void writeRare(JuteWriter writer, QuorumMessage message) {
-        if (message instanceof QuorumMessage.FollowerInfo follower) {
-            writeInfo(writer, FOLLOWER_INFO, follower.acceptedEpoch(), follower.info());
-        } else if (message instanceof QuorumMessage.ObserverInfo observer) {
-            writeInfo(writer, OBSERVER_INFO, observer.acceptedEpoch(), observer.info());
-        } else if (message instanceof QuorumMessage.LeaderInfo leader) {
-            writeInt(writer, LEADER_INFO, Zxid.of(leader.epoch(), 0), leader.protocolVersion());
-        } else if (message instanceof QuorumMessage.AckEpoch ack) {
-            writeInt(writer, ACK_EPOCH, ack.lastZxid(), ack.currentEpoch());
-        } else if (message instanceof QuorumMessage.Diff diff) {
-            writeEmpty(writer, DIFF, diff.zxid());
-        } else if (message instanceof QuorumMessage.Trunc trunc) {
-            writeEmpty(writer, TRUNC, trunc.zxid());
-        } else if (message instanceof QuorumMessage.Snap snap) {
-            writeEmpty(writer, SNAP, snap.zxid());
-        } else if (message instanceof QuorumMessage.NewLeader leader) {
-            writePacket(writer, NEW_LEADER, Zxid.of(leader.epoch(), 0), leader.config());
-        } else if (message instanceof QuorumMessage.UpToDate) {
-            writeEmpty(writer, UP_TO_DATE, NO_ZXID);
-        } else if (message instanceof QuorumMessage.SessionFencing fencing) {
-            List<Integer> types = fencing.channelTypes();
-            int dataBytes = types.isEmpty() ? -1 : types.size() * Integer.BYTES;
-            writeHeader(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0), dataBytes);
-            types.forEach(writer::writeInt);
-            writeNoIds(writer);
-        } else if (message instanceof QuorumMessage.MemberUpdate update) {
-            writeMembers(writer, MEMBER_UPDATE, List.of(update.state()));
-        } else if (message instanceof QuorumMessage.MemberStates states) {
-            writeMembers(writer, MEMBER_STATES, states.members());
-        } else if (message instanceof QuorumMessage.LeaderTransfer transfer) {
-            writeHeader(writer, LEADER_TRANSFER, NO_ZXID, Long.BYTES);
-            writer.writeLong(transfer.successor());
-            writeNoIds(writer);
-        } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
-            writeHeader(writer, COMMIT_AND_ACTIVATE, activate.zxid(), 8);
-            writer.writeLong(activate.designatedLeader());
-            writeNoIds(writer);
-        } else if (message instanceof QuorumMessage.InformAndActivate activate) {
-            writeHeader(writer, INFORM_AND_ACTIVATE, activate.zxid(), 8 + activate.txn().length);
-            writer.writeLong(activate.designatedLeader());
-            writer.writeRaw(activate.txn(), 0, activate.txn().length);
-            writeNoIds(writer);
-        } else if (message instanceof QuorumMessage.Unknown unknown) {
-            throw new IllegalArgumentException("a packet of the unknown type " + unknown.type() + " cannot be sent");
+            case QuorumMessage.FollowerInfo follower ->
+                writeInfo(writer, FOLLOWER_INFO, follower.acceptedEpoch(), follower.info());
+            case QuorumMessage.ObserverInfo observer ->
+                writeInfo(writer, OBSERVER_INFO, observer.acceptedEpoch(), observer.info());
+            case QuorumMessage.LeaderInfo leader ->
+                writeInt(writer, LEADER_INFO, Zxid.of(leader.epoch(), 0), leader.protocolVersion());
+            case QuorumMessage.AckEpoch ack -> writeInt(writer, ACK_EPOCH, ack.lastZxid(), ack.currentEpoch());
+            case QuorumMessage.Diff diff -> writeEmpty(writer, DIFF, diff.zxid());
+            case QuorumMessage.Trunc trunc -> writeEmpty(writer, TRUNC, trunc.zxid());
+            case QuorumMessage.Snap snap -> writeEmpty(writer, SNAP, snap.zxid());
+            case QuorumMessage.NewLeader leader ->
+                writePacket(writer, NEW_LEADER, Zxid.of(leader.epoch(), 0), leader.config());
+            case QuorumMessage.UpToDate _ -> writeEmpty(writer, UP_TO_DATE, NO_ZXID);
+            case QuorumMessage.SessionFencing fencing -> {
+                List<Integer> types = fencing.channelTypes();
+                int dataBytes = types.isEmpty() ? -1 : types.size() * Integer.BYTES;
+                writeHeader(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0), dataBytes);
+                types.forEach(writer::writeInt);
+                writeNoIds(writer);
+            }
+            case QuorumMessage.MemberUpdate update -> writeMembers(writer, MEMBER_UPDATE, List.of(update.state()));
+            case QuorumMessage.MemberStates states -> writeMembers(writer, MEMBER_STATES, states.members());
+            case QuorumMessage.LeaderTransfer transfer -> {
+                writeHeader(writer, LEADER_TRANSFER, NO_ZXID, Long.BYTES);
+                writer.writeLong(transfer.successor());
+                writeNoIds(writer);
+            }
+            case QuorumMessage.CommitAndActivate activate -> {
+                writeHeader(writer, COMMIT_AND_ACTIVATE, activate.zxid(), 8);
+                writer.writeLong(activate.designatedLeader());
+                writeNoIds(writer);
+            }
+            case QuorumMessage.InformAndActivate activate -> {
+                writeHeader(writer, INFORM_AND_ACTIVATE, activate.zxid(), 8 + activate.txn().length);
+                writer.writeLong(activate.designatedLeader());
+                writer.writeRaw(activate.txn(), 0, activate.txn().length);
+                writeNoIds(writer);
+            }
+            case QuorumMessage.Unknown unknown ->
+                throw new IllegalArgumentException(
+                        "a packet of the unknown type " + unknown.type() + " cannot be sent");
         }
     }
 

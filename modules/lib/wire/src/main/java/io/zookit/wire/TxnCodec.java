@@ -50,32 +50,32 @@ public final class TxnCodec {
     }
 
     private static void writeBody(JuteWriter writer, Txn txn) {
-        if (txn instanceof Txn.SetData set) {
-            writer.writeString(set.path());
-            writeData(writer, set.data());
-            writer.writeInt(set.version());
-        } else if (txn instanceof Txn.Create create) {
-            writeCreate(writer, create);
-        } else if (txn instanceof Txn.Delete delete) {
-            writer.writeString(delete.path());
-        } else if (txn instanceof Txn.SetAcl setAcl) {
-            writer.writeString(setAcl.path());
-            writer.writeAcls(setAcl.acl());
-            writer.writeInt(setAcl.aversion());
-        } else if (txn instanceof Txn.Check check) {
-            writer.writeString(check.path());
-            writer.writeInt(check.version());
-        } else if (txn instanceof Txn.CreateSession session) {
-            writer.writeInt(session.timeoutMillis());
-        } else if (txn instanceof Txn.CloseSession session) {
-            List<String> paths = session.paths();
-            if (paths != null) {
-                writer.writeStrings(paths);
+        switch (txn) {
+            case Txn.SetData set -> {
+                writer.writeString(set.path());
+                writeData(writer, set.data());
+                writer.writeInt(set.version());
             }
-        } else if (txn instanceof Txn.Rejected rejected) {
-            writer.writeInt(rejected.code());
-        } else if (txn instanceof Txn.Multi multi) {
-            writeMulti(writer, multi);
+            case Txn.Create create -> writeCreate(writer, create);
+            case Txn.Delete delete -> writer.writeString(delete.path());
+            case Txn.SetAcl setAcl -> {
+                writer.writeString(setAcl.path());
+                writer.writeAcls(setAcl.acl());
+                writer.writeInt(setAcl.aversion());
+            }
+            case Txn.Check check -> {
+                writer.writeString(check.path());
+                writer.writeInt(check.version());
+            }
+            case Txn.CreateSession session -> writer.writeInt(session.timeoutMillis());
+            case Txn.CloseSession session -> {
+                List<String> paths = session.paths();
+                if (paths != null) {
+                    writer.writeStrings(paths);
+                }
+            }
+            case Txn.Rejected rejected -> writer.writeInt(rejected.code());
+            case Txn.Multi multi -> writeMulti(writer, multi);
         }
     }
 

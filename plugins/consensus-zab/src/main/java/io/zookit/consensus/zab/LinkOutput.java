@@ -174,22 +174,27 @@ final class LinkOutput {
     }
 
     private void write(PacketOutput out, Piece next) throws IOException {
-        if (next instanceof Piece.Packets packets) {
-            for (QuorumMessage message : packets.messages()) {
-                out.write(message);
-                waitingBytes.addAndGet(-bytes(message));
+        switch (next) {
+            case Piece.End _ -> {}
+            case Piece.Packets packets -> {
+                for (QuorumMessage message : packets.messages()) {
+                    out.write(message);
+                    waitingBytes.addAndGet(-bytes(message));
+                }
+                queuePermits.release(packets.messages().size());
             }
-            queuePermits.release(packets.messages().size());
-        } else if (next instanceof Piece.Rest rest) {
-            out.write(rest.bytes());
-            out.flush();
-            waitingBytes.addAndGet(-rest.dataBytes());
-            queuePermits.release(rest.packets());
-        } else if (next instanceof Piece.Stream stream) {
-            try (Outgoing source = stream.source()) {
-                boolean more = true;
-                while (more && !closed) {
-                    more = source.writeNext(out);
+            case Piece.Rest rest -> {
+                out.write(rest.bytes());
+                out.flush();
+                waitingBytes.addAndGet(-rest.dataBytes());
+                queuePermits.release(rest.packets());
+            }
+            case Piece.Stream stream -> {
+                try (Outgoing source = stream.source()) {
+                    boolean more = true;
+                    while (more && !closed) {
+                        more = source.writeNext(out);
+                    }
                 }
             }
         }

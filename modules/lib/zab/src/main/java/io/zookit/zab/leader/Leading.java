@@ -207,23 +207,19 @@ public final class Leading extends ActiveRole {
     }
 
     private void handleServingMessage(Learner learner, QuorumMessage message) {
-        if (message instanceof QuorumMessage.Request || message instanceof QuorumMessage.Revalidate) {
-            effects.deliver(learner.source(), message);
-        } else if (message instanceof QuorumMessage.Pong pong) {
-            handlePong(learner, pong);
-        } else if (message instanceof QuorumMessage.Heartbeat heartbeat && learner.supportsSupervision()) {
-            learner.sendsHeartbeats(heartbeat.timeoutMillis() != 0);
-        } else if (message instanceof QuorumMessage.RelayChannel relay
-                && learner.supportsSupervision()
-                && relay.channel() >= 0) {
-            learner.channel(relay.channel());
-        } else if (message instanceof QuorumMessage.ChannelRequest request
-                && learner.supportsSessionFencing()
-                && fencing.accepts(request)) {
-            effects.deliver(learner.link(), request);
-        } else {
-            learners.drop(
-                    learner, "a learner does not send " + message.getClass().getSimpleName());
+        switch (message) {
+            case QuorumMessage.Request _, QuorumMessage.Revalidate _ -> effects.deliver(learner.source(), message);
+            case QuorumMessage.Pong pong -> handlePong(learner, pong);
+            case QuorumMessage.Heartbeat heartbeat
+            when learner.supportsSupervision() -> learner.sendsHeartbeats(heartbeat.timeoutMillis() != 0);
+            case QuorumMessage.RelayChannel relay
+            when learner.supportsSupervision() && relay.channel() >= 0 -> learner.channel(relay.channel());
+            case QuorumMessage.ChannelRequest request
+            when learner.supportsSessionFencing() && fencing.accepts(request) ->
+                effects.deliver(learner.link(), request);
+            default ->
+                learners.drop(
+                        learner, "a learner does not send " + message.getClass().getSimpleName());
         }
     }
 

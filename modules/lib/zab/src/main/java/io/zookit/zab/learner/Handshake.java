@@ -131,21 +131,19 @@ final class Handshake {
     }
 
     void received(QuorumMessage message) {
-        if (message instanceof QuorumMessage.LeaderInfo info) {
-            handleLeaderInfo(info);
-        } else if (message instanceof QuorumMessage.Diff) {
-            startSync("DIFF", storage.log().lastZxid(), () -> history.diff(epoch));
-        } else if (message instanceof QuorumMessage.Trunc trunc) {
-            startSync("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
-        } else if (message instanceof QuorumMessage.Snap snap) {
-            startSync(
-                    "SNAP",
-                    snap.zxid(),
-                    () -> history.snap(snap.zxid(), election.peers().epochIdsOf(link.leader())));
-        } else if (message instanceof QuorumMessage.NewLeader newLeader) {
-            handleNewLeader(newLeader);
-        } else if (!(message instanceof QuorumMessage.Unknown)) {
-            link.abandon("a leader does not send " + message.getClass().getSimpleName());
+        switch (message) {
+            case QuorumMessage.LeaderInfo info -> handleLeaderInfo(info);
+            case QuorumMessage.Diff _ -> startSync("DIFF", storage.log().lastZxid(), () -> history.diff(epoch));
+            case QuorumMessage.Trunc trunc -> startSync("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
+            case QuorumMessage.Snap snap ->
+                startSync(
+                        "SNAP",
+                        snap.zxid(),
+                        () -> history.snap(snap.zxid(), election.peers().epochIdsOf(link.leader())));
+            case QuorumMessage.NewLeader newLeader -> handleNewLeader(newLeader);
+            case QuorumMessage.Unknown _ -> {}
+            default ->
+                link.abandon("a leader does not send " + message.getClass().getSimpleName());
         }
     }
 

@@ -273,48 +273,45 @@ public final class LearnerRole extends ActiveRole {
     }
 
     private void handle(QuorumMessage message) {
-        if (message instanceof QuorumMessage.Proposal proposal) {
-            append(proposal.zxid(), proposal.txn());
-        } else if (message instanceof QuorumMessage.Commit commit) {
-            commitReceived(commit.zxid(), Membership.NO_SERVER);
-        } else if (message instanceof QuorumMessage.Ack ack && acceptsLeaderAcks() && handshake.isComplete()) {
-            leaderAcknowledged(ack.zxid());
-        } else if (message instanceof QuorumMessage.Inform inform) {
-            if (append(inform.zxid(), inform.txn())) {
-                commitReceived(inform.zxid(), Membership.NO_SERVER);
+        switch (message) {
+            case QuorumMessage.Proposal proposal -> append(proposal.zxid(), proposal.txn());
+            case QuorumMessage.Commit commit -> commitReceived(commit.zxid(), Membership.NO_SERVER);
+            case QuorumMessage.Ack ack
+            when acceptsLeaderAcks() && handshake.isComplete() -> leaderAcknowledged(ack.zxid());
+            case QuorumMessage.Inform inform -> {
+                if (append(inform.zxid(), inform.txn())) {
+                    commitReceived(inform.zxid(), Membership.NO_SERVER);
+                }
             }
-        } else if (message instanceof QuorumMessage.Ping ping) {
-            if (handshake.isComplete()) {
-                link.respondToPing(ping.zxid());
+            case QuorumMessage.Ping ping -> {
+                if (handshake.isComplete()) {
+                    link.respondToPing(ping.zxid());
+                }
             }
-        } else if (message instanceof QuorumMessage.Sync
-                || message instanceof QuorumMessage.Revalidated
-                || message instanceof QuorumMessage.ChannelResponse) {
-            effects.deliver(ZabEffects.LOCAL, message);
-        } else if (message instanceof QuorumMessage.Heartbeat heartbeat
-                && link.isSupervised()
-                && handshake.isComplete()) {
-            monitor.heartbeat(heartbeat.timeoutMillis());
-        } else if (message instanceof QuorumMessage.MemberStates states && link.isSupervised()) {
-            directory.replace(states.members());
-            directory.report();
-            if (master != null) {
-                master.membersReported(states);
+            case QuorumMessage.Sync _, QuorumMessage.Revalidated _, QuorumMessage.ChannelResponse _ ->
+                effects.deliver(ZabEffects.LOCAL, message);
+            case QuorumMessage.Heartbeat heartbeat
+            when link.isSupervised() && handshake.isComplete() -> monitor.heartbeat(heartbeat.timeoutMillis());
+            case QuorumMessage.MemberStates states
+            when link.isSupervised() -> {
+                directory.replace(states.members());
+                directory.report();
+                if (master != null) {
+                    master.membersReported(states);
+                }
             }
-        } else if (message instanceof QuorumMessage.LeaderTransfer transfer && link.isSupervised()) {
-            link.abandonFor(transfer.successor(), Transitions.TRANSFER_REASON + transfer.successor());
-        } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
-            activate(activate.zxid(), activate.designatedLeader());
-        } else if (message instanceof QuorumMessage.InformAndActivate activate) {
-            if (append(activate.zxid(), activate.txn())) {
-                activate(activate.zxid(), activate.designatedLeader());
+            case QuorumMessage.LeaderTransfer transfer
+            when link.isSupervised() ->
+                link.abandonFor(transfer.successor(), Transitions.TRANSFER_REASON + transfer.successor());
+            case QuorumMessage.CommitAndActivate activate -> activate(activate.zxid(), activate.designatedLeader());
+            case QuorumMessage.InformAndActivate activate -> {
+                if (append(activate.zxid(), activate.txn())) {
+                    activate(activate.zxid(), activate.designatedLeader());
+                }
             }
-        } else if (message instanceof QuorumMessage.SessionFencing announced) {
-            fencing = announced;
-        } else if (message instanceof QuorumMessage.UpToDate) {
-            upToDate();
-        } else {
-            handshake.received(message);
+            case QuorumMessage.SessionFencing announced -> fencing = announced;
+            case QuorumMessage.UpToDate _ -> upToDate();
+            default -> handshake.received(message);
         }
     }
 
