@@ -1,5 +1,6 @@
 package io.zookit.cli.assembly;
 
+import io.zookit.config.Config;
 import io.zookit.storagehost.Directories;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +43,8 @@ record JavaRuntime(Programs programs, Path tools) {
     /** Uses the running JDK, or else that in {@code JAVA_HOME} or on the {@code PATH}, because this process may run on a bundled runtime. */
     static JavaRuntime find(Programs programs) throws IOException {
         Stream<Path> inHomes = Stream.of(
-                        System.getProperty("java.home"), programs.environment().get("JAVA_HOME"))
+                        Config.processProperties().get("java.home"),
+                        programs.environment().get("JAVA_HOME"))
                 .filter(Objects::nonNull)
                 .flatMap(home -> Programs.in(Path.of(home, "bin"), "java").stream());
         for (Path java : Stream.concat(inHomes, programs.find("java").stream()).toList()) {
