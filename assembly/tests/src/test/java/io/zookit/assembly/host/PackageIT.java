@@ -152,7 +152,7 @@ class PackageIT {
 
     @Test
     void takesOverAnEnsembleThroughSshAndSystemctl() throws Exception {
-        String takeover = manual(MIGRATION, "--stop-apache").strip() + " --yes";
+        String takeover = manual(MIGRATION, "--stop-apache").strip() + " --yes --skip-data-size";
         String dropIn = manual(MIGRATION, "User=zookeeper");
         try (PackageScenario host = new PackageScenario(directory)) {
             host.step("start ZooKeeper", """

@@ -195,6 +195,18 @@ class TakeoverIT {
         String derived =
                 takeover(1, "--yes", start, "--stop-apache=false", "--start-apache=false", "--stop-zookit=false");
         assertTrue(derived.contains("plugin.storage=files") && derived.contains("No member was stopped"), derived);
+        assertTrue(exchange(1).contains("add --skip-data-size"));
+        for (String waiver : List.of("--skip-data-size", "--check-zookit=true")) {
+            String stop = takeover(
+                    1,
+                    "--yes",
+                    waiver,
+                    "--stop-apache=false",
+                    "--start-apache=false",
+                    "--stop-zookit=false",
+                    "--start-zookit=false");
+            assertTrue(stop.contains("the command to stop Apache ZooKeeper"), stop);
+        }
         assertEquals(Set.of("apache"), versions());
 
         AtomicInteger written = new AtomicInteger();

@@ -241,7 +241,8 @@ public final class EnsembleAccess {
         }
     }
 
-    private Optional<MembershipLookup.Identity> readMembership(Endpoint server) {
+    /** Reads the membership through a session with one server. Returns empty if that fails. */
+    public Optional<MembershipLookup.Identity> readMembership(Endpoint server) {
         try (Client client = connect(List.of(server))) {
             byte[] config = client.get(ZnodePath.CONFIG, null)
                     .get(2L * probeMillis, TimeUnit.MILLISECONDS)

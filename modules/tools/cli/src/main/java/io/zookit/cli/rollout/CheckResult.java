@@ -26,8 +26,8 @@ record CheckResult(int exitCode, String output) {
                 .anyMatch(line -> line.startsWith(VERDICT) || (exitCode != 0 && line.startsWith(JAVA_ERROR)));
     }
 
-    /** Returns whether check-config has finished without comparing the data with the data limit. */
-    boolean omitsDataSize() {
-        return output.lines().anyMatch(line -> line.startsWith(VERDICT) && line.contains(NOT_CHECKED));
+    /** Returns whether check-config has compared the data with the data limit. */
+    boolean coversDataSize() {
+        return output.lines().anyMatch(line -> line.startsWith(VERDICT) && !line.contains(NOT_CHECKED));
     }
 }

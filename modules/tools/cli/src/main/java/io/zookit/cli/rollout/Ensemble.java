@@ -12,20 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The status of all members at one point in time. A member that did not report its status is treated as not serving.
  */
-final class Ensemble {
-    private final List<Endpoint> addresses;
-    private final Map<Endpoint, SrvrResponse> reports;
-
-    private Ensemble(List<Endpoint> addresses, Map<Endpoint, SrvrResponse> reports) {
-        this.addresses = addresses;
-        this.reports = reports;
-    }
-
+record Ensemble(List<Endpoint> addresses, Map<Endpoint, SrvrResponse> reports) {
     /** Queries each member once. */
     static Ensemble query(List<Endpoint> addresses, Function<Endpoint, Optional<SrvrResponse>> statusQuery) {
         Map<Endpoint, SrvrResponse> reports = new LinkedHashMap<>();
@@ -44,18 +35,12 @@ final class Ensemble {
                 .sum();
     }
 
-    /** Returns the highest zxid of any member. */
-    long newestZxid() {
-        return reports.values().stream()
-                .map(report -> requireNonNull(report.zxid()))
-                .max(Long::compareUnsigned)
-                .orElse(0L);
-    }
-
-    /** Returns the last zxid of a member, or {@code null} if it is not serving. */
-    @Nullable
-    Long zxid(Endpoint address) {
-        return report(address).map(SrvrResponse::zxid).orElse(null);
+    /** Returns the last zxid of each member that is serving. */
+    Map<Endpoint, Long> zxids() {
+        return reports.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        entry -> requireNonNull(entry.getValue().zxid())));
     }
 
     /** Returns why no member may be stopped now, or empty if one may. */
@@ -86,12 +71,12 @@ final class Ensemble {
         return Quorum.Majority.size(voters());
     }
 
-    /** Returns the members that are not of the given kind, by {@link Rollout.Rank}. */
+    /** Returns the members that are not of the given kind, with the observers first and the leader last. */
     List<Endpoint> toBecome(ServerKind kind) {
         return reports.entrySet().stream()
                 .filter(entry -> ServerKind.of(entry.getValue()) != kind)
-                .sorted(Comparator.comparing(entry -> Rollout.Rank.of(
-                        entry.getValue().votes(), entry.getValue().leads())))
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(SrvrResponse::leads).thenComparing(SrvrResponse::votes)))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -100,16 +85,12 @@ final class Ensemble {
     String table() {
         return addresses.stream()
                 .map(address -> "  %-28s %s"
-                        .formatted(
-                                address,
-                                report(address)
-                                        .map(report -> "%-9s %s, version %s, %d connections"
-                                                .formatted(
-                                                        report.mode(),
-                                                        ServerKind.of(report),
-                                                        report.version(),
-                                                        report.connections()))
-                                        .orElse("not serving")))
+                        .formatted(address, report(address).map(Ensemble::row).orElse("not serving")))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private static String row(SrvrResponse report) {
+        return "%-9s %s, version %s, %d connections"
+                .formatted(report.mode(), ServerKind.of(report), report.version(), report.connections());
     }
 }

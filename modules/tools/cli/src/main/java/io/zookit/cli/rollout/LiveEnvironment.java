@@ -1,10 +1,9 @@
 package io.zookit.cli.rollout;
 
 import io.zookit.backup.ConnectionSettings;
-import io.zookit.client.Client;
-import io.zookit.client.ClientOptions;
-import io.zookit.client.Data;
+import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.health.MemberStatus;
+import io.zookit.health.MembershipLookup;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.ProbeException;
 import io.zookit.health.SocketNetwork;
@@ -22,24 +21,20 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The real environment: queries servers over the network, runs commands with {@code sh}, and prompts on the terminal.
  */
 final class LiveEnvironment extends LiveTerminal implements Environment {
     private static final int RESPONSE_TIMEOUT_MILLIS = 5_000;
-    /** The znode that holds the membership since ZooKeeper 3.5. */
-    private static final String CONFIGURATION = "/zookeeper/config";
 
     /** The key of an operator command: an action on a kind of server. */
     record Purpose(Action action, ServerKind kind) {}
 
-    private final ConnectionSettings connection;
+    private final EnsembleAccess ensemble;
     private final SocketNetwork network;
     private final Map<Purpose, String> commands;
     private final Optional<BufferedReader> operatorInput;
@@ -64,7 +59,7 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
             PrintWriter output,
             Optional<BufferedReader> operatorInput) {
         super(output, timeoutMillis);
-        this.connection = connection;
+        this.ensemble = new EnsembleAccess(connection, RESPONSE_TIMEOUT_MILLIS, Duration.ZERO);
         this.network = new SocketNetwork(connection.secureSockets(), RESPONSE_TIMEOUT_MILLIS);
         this.commands = Map.copyOf(commands);
         this.operatorInput = operatorInput;
@@ -114,44 +109,25 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
 
     @Override
     public Optional<MemberIdentity> members(Endpoint address) {
-        ClientOptions options = ClientOptions.of(address.toString())
-                .withSessionTimeout(Duration.ofMillis(2L * RESPONSE_TIMEOUT_MILLIS));
-        try (Client client = connection.open(options)) {
-            Data configuration = client.get(CONFIGURATION, null).get(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            byte[] bytes = configuration.bytes();
-            return MemberIdentity.of(
-                    client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8));
-        } catch (ExecutionException | TimeoutException refused) {
-            if (membershipUnreadable.add(address)) {
-                print("note: " + address + " does not let clients read the membership (" + CONFIGURATION
-                        + "). Unlisted members, groups and weights are not taken into account.");
-            }
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            throw interrupted(e);
+        Optional<MembershipLookup.Identity> seen = ensemble.readMembership(address);
+        if (seen.isEmpty() && membershipUnreadable.add(address)) {
+            print("note: " + address + " does not let clients read the membership (/zookeeper/config)."
+                    + " Unlisted members, groups and weights are not taken into account.");
         }
+        return seen.flatMap(MemberIdentity::of);
     }
 
     @Override
     public int run(Action action, ServerKind kind, Endpoint address) {
-        return run(command(action, kind), address, Redirect.INHERIT);
-    }
-
-    private String command(Action action, ServerKind kind) {
-        String command = commands.get(new Purpose(action, kind));
-        if (command == null) {
-            throw new IllegalStateException("no command is configured to " + action + " " + kind);
-        }
-        return command;
+        return run(new Purpose(action, kind), address, Redirect.INHERIT);
     }
 
     @Override
     public CheckResult check(Action check, Endpoint address) {
-        String command = command(check, ServerKind.ZOOKIT);
         try {
             Path file = Files.createTempFile("zookit-check-", ".txt");
             try {
-                int code = run(command, address, Redirect.to(file.toFile()));
+                int code = run(new Purpose(check, ServerKind.ZOOKIT), address, Redirect.to(file.toFile()));
                 String report = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 output.print(report);
                 return new CheckResult(code, report);
@@ -159,13 +135,13 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot store the output of: " + command, e);
+            throw new UncheckedIOException("cannot store the output of the check", e);
         }
     }
 
-    private int run(String command, Endpoint address, Redirect standardOutput) {
+    private int run(Purpose purpose, Endpoint address, Redirect standardOutput) {
         return runShell(
-                command,
+                Objects.requireNonNull(commands.get(purpose)),
                 Map.of("ZK_HOST", address.host(), "ZK_PORT", Integer.toString(address.port())),
                 standardOutput);
     }
@@ -180,12 +156,10 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
             output.print(String.join(" / ", choices) + "? ");
             output.flush();
             try {
-                String answer = operatorInput.get().readLine();
-                if (answer == null) {
-                    return choices.get(0);
-                }
-                if (choices.contains(answer.strip())) {
-                    return answer.strip();
+                String line = operatorInput.get().readLine();
+                String answer = line == null ? choices.getFirst() : line.strip();
+                if (choices.contains(answer)) {
+                    return answer;
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot read from standard input", e);

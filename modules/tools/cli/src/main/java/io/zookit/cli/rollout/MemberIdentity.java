@@ -1,6 +1,7 @@
 package io.zookit.cli.rollout;
 
 import io.zookit.health.EnsembleConfig;
+import io.zookit.health.MembershipLookup;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;
@@ -17,19 +18,10 @@ import java.util.stream.Collectors;
  * @param self the server id of the reporting member
  */
 record MemberIdentity(long self, EnsembleConfig config) {
-    /** The top byte of a session id identifies the server that created the session. */
-    private static final int SERVER_SHIFT = 56;
-
-    /**
-     * Identifies a member through a session with it.
-     *
-     * @param sessionId the id of a session that this member created
-     * @param configuration the data of {@code /zookeeper/config}
-     * @return empty if the data is not a membership
-     */
-    static Optional<MemberIdentity> of(long sessionId, String configuration) {
-        return EnsembleConfig.parse(configuration)
-                .map(config -> new MemberIdentity(config.idWithLowByte(sessionId >>> SERVER_SHIFT), config));
+    /** Identifies a member from what a session with it has shown. Returns empty if that is not a membership. */
+    static Optional<MemberIdentity> of(MembershipLookup.Identity seen) {
+        return EnsembleConfig.parse(seen.config())
+                .map(config -> new MemberIdentity(config.idWithLowByte(seen.idByte()), config));
     }
 
     /** Returns whether the other members form a quorum without the reporting one. */

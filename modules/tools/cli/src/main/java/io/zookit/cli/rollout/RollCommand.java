@@ -34,14 +34,13 @@ public final class RollCommand extends EnsembleCommand {
             paramLabel = "ID...",
             hideParamSyntax = true,
             description = "The members to restart. Default: all members.")
-    private List<String> ids = new ArrayList<>();
+    private List<Long> ids = new ArrayList<>();
 
     @Option(
             names = "--restart",
             required = true,
             paramLabel = "COMMAND",
-            description =
-                    "Restarts one member. It runs locally in sh, with the member's id in ZK_ID and its host in ZK_HOST.")
+            description = "Restarts one member. It runs in sh, with the member's id in ZK_ID and its host in ZK_HOST.")
     private String command = "";
 
     @Option(
@@ -51,25 +50,21 @@ public final class RollCommand extends EnsembleCommand {
             description = "How long the command, and each wait after it, may take. Default: 5m.")
     private int timeoutSeconds = 300;
 
-    /** Set when the process receives SIGINT or SIGTERM. */
-    private volatile boolean cancelled;
-
     @Override
     public Integer call() {
         Duration timeout = timeout(timeoutSeconds);
-        List<Long> selected = ids.stream().map(this::serverId).toList();
         if (command.isBlank()) {
             throw invalid("--restart needs a command");
         }
         RollingRestart restart = new RollingRestart(new LiveMembers(access(), timeout), timeout.toMillis());
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        // Keeps the process alive after a signal, until the drain is undone.
+        // Keeps the process alive after SIGINT or SIGTERM, until the drain is undone.
         Runtime.getRuntime().addShutdownHook(new NamedThreads("tool", "cancel").newThread(() -> {
-                    cancelled = true;
+                    restart.cancel();
                     ended.join();
                 }));
         try {
-            return restart.run(selected) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+            return restart.run(ids) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
         } finally {
             ended.complete(null);
         }
@@ -96,7 +91,6 @@ public final class RollCommand extends EnsembleCommand {
 
         @Override
         public void drain(Member member, EnsembleStatus status) {
-            checkCancelled();
             try {
                 drain.drain(member, status, false);
             } catch (InterruptedException e) {
@@ -111,21 +105,7 @@ public final class RollCommand extends EnsembleCommand {
 
         @Override
         public int restart(long id, String host) {
-            checkCancelled();
             return runShell(command, Map.of("ZK_ID", Long.toString(id), "ZK_HOST", host), Redirect.INHERIT);
-        }
-
-        /** A cancellation does not end a running command, because that could leave its member down. */
-        @Override
-        public void pause() {
-            checkCancelled();
-            super.pause();
-        }
-
-        private void checkCancelled() {
-            if (cancelled) {
-                throw EnsembleAccess.refusal("the rollout was interrupted.");
-            }
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.zookit.cli.rollout;
 
+import static io.zookit.cli.common.EnsembleAccess.refusal;
+
 import io.zookit.model.Zxid;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The loop that replaces the server of one member at a time. It selects each member from a new status, so the leader is last even if the leadership
@@ -16,68 +18,54 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMillis the limit of each wait
  */
 record Rollout<S>(Supplier<S> query, Function<S, String> describe, Terminal terminal, long timeoutMillis) {
-    /** The order of the members. With the leader last, the leadership changes only once. */
-    enum Rank {
-        /** The ensemble cannot rely on the member, so its replacement costs no fault tolerance. */
-        IMPAIRED,
-        OBSERVER,
-        FOLLOWER,
-        LEADER;
-
-        static Rank of(boolean votes, boolean leads) {
-            return leads ? LEADER : votes ? FOLLOWER : OBSERVER;
-        }
-    }
-
     /** The steps in which the commands differ. A value of {@code M} identifies a member. */
     interface Procedure<S, M> {
         /** Waits until the ensemble is ready for the next step. */
-        S awaitReady() throws StepException;
+        S awaitReady();
 
-        /** Returns the members that remain to be replaced, by {@link Rank}. */
+        /** Returns the members that remain to be replaced, in order. With the leader last, the leadership changes only once. */
         List<M> pending(S status);
 
-        /** Replaces a member's server, and returns the highest zxid in the ensemble once the new one serves. */
-        long replace(M member, S before) throws StepException;
+        /** Replaces a member's server, and returns once the new one serves. */
+        void replace(M member, S before);
 
-        /** Returns the last zxid of a member, or {@code null} if it is not serving. */
-        @Nullable
-        Long zxid(M member, S status);
+        /** Returns the last zxid of each member that is serving. */
+        Map<M, Long> zxids(S status);
 
         /** Completes the step of a member that has caught up. */
-        void finish(M member, S before) throws StepException;
-
-        /** Returns the name of a member in messages. */
-        String name(M member);
+        void finish(M member, S before);
     }
 
-    /** Replaces all pending members, and stops at the first failure. */
-    <M> void run(Procedure<S, M> procedure) throws StepException {
-        while (true) {
-            S before = procedure.awaitReady();
-            List<M> pending = procedure.pending(before);
-            if (pending.isEmpty()) {
-                return;
-            }
-            M member = pending.get(0);
-            long newest = procedure.replace(member, before);
-            await(
-                    procedure.name(member) + " has synchronized",
-                    status -> hasReached(procedure.zxid(member, status), newest));
+    /** Replaces all pending members, and stops at the first failure, which is a {@code ToolException}. */
+    <M> void run(Procedure<S, M> procedure) {
+        S before = procedure.awaitReady();
+        while (!procedure.pending(before).isEmpty()) {
+            M member = procedure.pending(before).getFirst();
+            procedure.replace(member, before);
+            awaitCatchUp("the restarted member has caught up", procedure, List.of(member));
             procedure.finish(member, before);
+            before = procedure.awaitReady();
         }
     }
 
     /**
-     * Returns whether a member has reached a zxid. Until the first write of an epoch, the leader reports the counter 0, while a synchronized follower may
-     * report the last zxid of the previous epoch.
+     * Waits until some members have reached the highest zxid that the ensemble has now. Until the first write of an epoch, the leader reports the counter
+     * 0, while a synchronized follower may report the last zxid of the previous epoch.
      */
-    static boolean hasReached(@Nullable Long own, long zxid) {
-        return own != null && (Zxid.counter(zxid) == 0 || Long.compareUnsigned(own, zxid) >= 0);
+    <M> S awaitCatchUp(String goal, Procedure<S, M> procedure, List<M> members) {
+        long newest = procedure.zxids(query.get()).values().stream()
+                .max(Long::compareUnsigned)
+                .orElse(0L);
+        return await(
+                goal,
+                status -> members.stream()
+                        .map(procedure.zxids(status)::get)
+                        .allMatch(own ->
+                                own != null && (Zxid.counter(newest) == 0 || Long.compareUnsigned(own, newest) >= 0)));
     }
 
     /** Queries the status until it meets a condition, and returns it. */
-    S await(String goal, Predicate<S> condition) throws StepException {
+    S await(String goal, Predicate<S> condition) {
         long end = terminal.nowMillis() + timeoutMillis;
         while (true) {
             S status = query.get();
@@ -85,8 +73,7 @@ record Rollout<S>(Supplier<S> query, Function<S, String> describe, Terminal term
                 return status;
             }
             if (terminal.nowMillis() >= end) {
-                throw new StepException(
-                        "timed out waiting until " + goal + "; current status:\n" + describe.apply(status));
+                throw refusal("timed out waiting until " + goal + "; current status:\n" + describe.apply(status));
             }
             terminal.pause();
         }

@@ -1,5 +1,8 @@
 package io.zookit.cli.rollout;
 
+import static io.zookit.cli.common.EnsembleAccess.refusal;
+
+import io.zookit.cli.common.ToolException;
 import io.zookit.cli.rollout.Environment.Action;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.SrvrResponse;
@@ -34,15 +37,6 @@ final class Takeover {
     private final List<Endpoint> addresses;
     private final Environment environment;
     private final Rollout<Ensemble> rollout;
-
-    /** A member was replaced, but its clients have not returned. */
-    private static final class MissingClientsException extends StepException {
-        private static final long serialVersionUID = 1;
-
-        MissingClientsException(StepException timeout) {
-            super(String.valueOf(timeout.getMessage()));
-        }
-    }
 
     /**
      * @param addresses the addresses of all members, including observers
@@ -114,9 +108,10 @@ final class Takeover {
     /**
      * Runs the check command for every member that is to become a Zookit server.
      *
+     * @param requiresDataSize whether a member fails if the size of its data was not checked
      * @return whether no check failed
      */
-    boolean checkConfigurations(Action check) {
+    boolean checkConfigurations(Action check, boolean requiresDataSize) {
         List<String> failed = new ArrayList<>();
         List<String> unmeasured = new ArrayList<>();
         for (Endpoint address : queryEnsemble().toBecome(ServerKind.ZOOKIT)) {
@@ -128,7 +123,8 @@ final class Takeover {
                                 + " be run there. Supply a command that runs it with --check-zookit.");
             } else if (result.exitCode() != 0) {
                 failed.add(address + " (exit code " + result.exitCode() + ")");
-            } else if (result.omitsDataSize()) {
+            }
+            if (!result.coversDataSize()) {
                 unmeasured.add(address.toString());
             }
         }
@@ -139,6 +135,10 @@ final class Takeover {
             environment.print("Warning: the size of the data was not checked on " + String.join(", ", unmeasured)
                     + ". If it exceeds the data limit, writes that add data fail once Zookit leads. Verify the heap"
                     + " size first, with zkShadow.sh report.");
+            if (requiresDataSize) {
+                environment.print("No member was stopped. To migrate without that check, add --skip-data-size.");
+                return false;
+            }
         }
         return failed.isEmpty();
     }
@@ -232,10 +232,9 @@ final class Takeover {
         List<MemberIdentity> identities = members.stream()
                 .flatMap(member -> environment.members(member).stream())
                 .toList();
+        String question = "end: exit; back: stop it, and start the member's previous server";
         return MemberIdentity.isHostOfMissingMember(address.host(), identities)
-                || environment
-                        .choose("end: exit; back: stop it, and start the member's previous server", List.of(EXIT, BACK))
-                        .equals(BACK);
+                || BACK.equals(environment.choose(question, List.of(EXIT, BACK)));
     }
 
     /**
@@ -250,32 +249,32 @@ final class Takeover {
                 rollout.run(migration);
                 environment.print("All members run " + target + ".");
                 return true;
-            } catch (MissingClientsException timeout) {
-                environment.print("Check your clients: " + timeout.getMessage() + ".");
-                String answer = environment.choose(
-                        "end: exit; on: continue; " + backPrompt(target), List.of(EXIT, CONTINUE, BACK));
-                if (!answer.equals(CONTINUE)) {
-                    return answer.equals(BACK) && rollBack(target);
-                }
-            } catch (StepException failure) {
-                Endpoint next = migration.current;
-                environment.print("Failed: " + failure.getMessage() + ".");
-                if (migration.maySwitchPasswords && anyHas(PasswordStatus.SECRET)) {
-                    environment.print(
-                            next + " is not rolled back: it has served for so long that the ensemble has switched"
-                                    + " to secret session passwords. " + PasswordStatus.ROLLBACK_STEP);
+            } catch (ToolException failure) {
+                boolean lacksClients = migration.awaitsClients;
+                environment.print((lacksClients ? "Check your clients: " : "Failed: ") + failure.getMessage() + ".");
+                if (!lacksClients && !undoStep(migration)) {
                     return false;
                 }
-                if (next != null && !restore(next, target.other())) {
-                    return false;
-                }
+                String proceed = lacksClients ? CONTINUE : RETRY;
                 String answer = environment.choose(
-                        "end: exit; again: retry; " + backPrompt(target), List.of(EXIT, RETRY, BACK));
-                if (!answer.equals(RETRY)) {
+                        "end: exit; %s: %s; back: migrate all members to %s again"
+                                .formatted(proceed, lacksClients ? "continue" : "retry", target.other()),
+                        List.of(EXIT, proceed, BACK));
+                if (!answer.equals(proceed)) {
                     return answer.equals(BACK) && rollBack(target);
                 }
             }
         }
+    }
+
+    /** Returns the member of a failed step to its previous server, and returns whether that has succeeded. */
+    private boolean undoStep(Migration migration) {
+        if (migration.maySwitchPasswords && anyHas(PasswordStatus.SECRET)) {
+            environment.print(migration.current + " is not rolled back: it has served for so long that the ensemble has"
+                    + " switched to secret session passwords. " + PasswordStatus.ROLLBACK_STEP);
+            return false;
+        }
+        return migration.current == null || restore(migration.current, migration.target.other());
     }
 
     /**
@@ -285,9 +284,7 @@ final class Takeover {
     private boolean rollBack(ServerKind target) {
         if (target == ServerKind.ZOOKIT && anyHas(PasswordStatus.SECRET)) {
             environment.print(SESSIONS_EXPIRE);
-            if (!environment
-                    .choose("end: exit; back: migrate anyway", List.of(EXIT, BACK))
-                    .equals(BACK)) {
+            if (EXIT.equals(environment.choose("end: exit; back: migrate anyway", List.of(EXIT, BACK)))) {
                 return false;
             }
         }
@@ -296,10 +293,6 @@ final class Takeover {
         }
         Ensemble state = queryEnsemble();
         return state.reasonToWait().isEmpty() && state.toBecome(target).isEmpty();
-    }
-
-    private static String backPrompt(ServerKind target) {
-        return "back: migrate all members to " + target.other() + " again";
     }
 
     /** The steps of a migration in one direction. */
@@ -312,26 +305,29 @@ final class Takeover {
         /** Whether that member is the last one, after which the ensemble switches to secret session passwords. */
         private boolean maySwitchPasswords;
 
+        /** Whether that member has been replaced, and only its clients have yet to return. */
+        private boolean awaitsClients;
+
         Migration(ServerKind target) {
             this.target = target;
         }
 
         @Override
-        public Ensemble awaitReady() throws StepException {
+        public Ensemble awaitReady() {
             current = null;
             maySwitchPasswords = false;
-            long newest = rollout.await(
-                            "all members are serving",
-                            each -> each.reasonToWait().isEmpty())
-                    .newestZxid();
-            Ensemble state = rollout.await(
-                    "all members have the same data",
-                    each -> each.reasonToWait().isEmpty()
-                            && addresses.stream().allMatch(address -> Rollout.hasReached(each.zxid(address), newest)));
+            awaitAllServing();
+            Ensemble state = rollout.awaitCatchUp("all members have the same data", this, addresses);
             if (target == ServerKind.APACHE && pending(state).size() == addresses.size()) {
-                rollout.await("all clients have public session passwords", each -> !anyHas(PasswordStatus.REVERTING));
+                rollout.await("all clients have public session passwords", _ -> !anyHas(PasswordStatus.REVERTING));
             }
-            return state;
+            // A member may have failed during these waits.
+            return awaitAllServing();
+        }
+
+        private Ensemble awaitAllServing() {
+            return rollout.await(
+                    "all members are serving", state -> state.reasonToWait().isEmpty());
         }
 
         @Override
@@ -340,7 +336,7 @@ final class Takeover {
         }
 
         @Override
-        public long replace(Endpoint address, Ensemble before) throws StepException {
+        public void replace(Endpoint address, Ensemble before) {
             current = address;
             maySwitchPasswords =
                     target == ServerKind.ZOOKIT && pending(before).size() == 1 && !anyHas(PasswordStatus.SECRET);
@@ -348,7 +344,7 @@ final class Takeover {
             Optional<String> reason =
                     reasonNotToStop(address, membership).or(() -> reasonToConvert(List.of(address), target));
             if (reason.isPresent()) {
-                throw new StepException(reason.get());
+                throw refusal(reason.get());
             }
             boolean votes = before.report(address).filter(SrvrResponse::votes).isPresent();
             environment.print("Stopping %s. %d of %d voters keep serving, and %s."
@@ -360,43 +356,35 @@ final class Takeover {
             stop(address, target.other());
             runCommand(Action.START, target, address);
             if (startsStandalone(address, target)) {
-                throw new StepException(address + STANDALONE);
+                throw refusal(address + STANDALONE);
             }
             if (target == ServerKind.APACHE) {
                 requireSameVoters(address, membership);
             }
-            return queryEnsemble().newestZxid();
         }
 
         @Override
-        public @Nullable Long zxid(Endpoint address, Ensemble state) {
-            return state.zxid(address);
+        public Map<Endpoint, Long> zxids(Ensemble state) {
+            return state.zxids();
         }
 
         /** Waits for 90% of the earlier number of client connections, because some clients may have exited. */
         @Override
-        public void finish(Endpoint address, Ensemble before) throws StepException {
+        public void finish(Endpoint address, Ensemble before) {
             environment.print(address + " now runs " + target + ".");
             int earlier = before.connections();
-            try {
-                Ensemble state = rollout.await(
-                        "the clients have reconnected (" + earlier + " connections before)",
-                        each -> each.connections() * 10L >= earlier * 9L);
-                environment.print("The ensemble has " + state.connections() + " client connections (" + earlier
-                        + " before this step).");
-            } catch (StepException timeout) {
-                throw new MissingClientsException(timeout);
-            }
-        }
-
-        @Override
-        public String name(Endpoint address) {
-            return address.toString();
+            awaitsClients = true;
+            Ensemble state = rollout.await(
+                    "the clients have reconnected (" + earlier + " connections before)",
+                    each -> each.connections() * 10L >= earlier * 9L);
+            awaitsClients = false;
+            environment.print("The ensemble has %d client connections (%d before this step)."
+                    .formatted(state.connections(), earlier));
         }
     }
 
     /** Waits until a started server is serving, and returns whether it is standalone. */
-    private boolean startsStandalone(Endpoint address, ServerKind kind) throws StepException {
+    private boolean startsStandalone(Endpoint address, ServerKind kind) {
         Ensemble started = rollout.await(
                 address + " serves as " + kind,
                 state -> state.report(address)
@@ -405,7 +393,7 @@ final class Takeover {
         return started.report(address).filter(SrvrResponse::isStandalone).isPresent();
     }
 
-    private void stop(Endpoint address, ServerKind kind) throws StepException {
+    private void stop(Endpoint address, ServerKind kind) {
         runCommand(Action.STOP, kind, address);
         // Do not wait for a leader: if another member has failed, the quorum needs this one.
         rollout.await(address + " has stopped", state -> state.report(address).isEmpty());
@@ -415,22 +403,22 @@ final class Takeover {
      * Requires that a restarted member has the same voters as before. Apache ZooKeeper ignores the membership in Zookit's data. With outdated lines,
      * a minority could form a quorum.
      */
-    private void requireSameVoters(Endpoint address, Optional<MemberIdentity> before) throws StepException {
+    private void requireSameVoters(Endpoint address, Optional<MemberIdentity> before) {
         Optional<MemberIdentity> after = environment.members(address);
         if (before.isPresent()
                 && after.isPresent()
                 && !before.get().config().quorum().equals(after.get().config().quorum())) {
-            throw new StepException(address
+            throw refusal(address
                     + " has started with other voters, groups or weights. Put these lines into its configuration: "
                     + String.join(" ", before.get().config().lines()));
         }
     }
 
-    private void runCommand(Action action, ServerKind kind, Endpoint address) throws StepException {
+    private void runCommand(Action action, ServerKind kind, Endpoint address) {
         int code = environment.run(action, kind, address);
         if (code != 0) {
-            throw new StepException("the command to " + (action == Action.STOP ? "stop" : "start") + " " + kind + " at "
-                    + address + " ended with exit code " + code);
+            throw refusal("the command to " + (action == Action.STOP ? "stop" : "start") + " " + kind + " at " + address
+                    + " ended with exit code " + code);
         }
     }
 
@@ -453,11 +441,11 @@ final class Takeover {
             if (startsStandalone(address, kind)) {
                 environment.print(address + STANDALONE + ".");
                 stop(address, kind);
-                throw new StepException("its standalone server was stopped");
+                throw refusal("its standalone server was stopped");
             }
             environment.print(address + " runs " + kind + " again.");
             return true;
-        } catch (StepException failure) {
+        } catch (ToolException failure) {
             environment.print(address + " needs manual recovery: " + failure.getMessage() + ".");
             return false;
         }

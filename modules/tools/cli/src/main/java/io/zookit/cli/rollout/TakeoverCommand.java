@@ -11,7 +11,6 @@ import io.zookit.wire.Endpoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,8 @@ import picocli.CommandLine.Parameters;
             "Needs the client address of every member. Each COMMAND runs locally in sh, with the member's address in"
                     + " ZK_HOST and ZK_PORT. Without the stop and start commands, only prints the plan.",
             "First runs check-config on each member, with a command that is derived from zkServer.sh start or systemctl start"
-                    + " zookit, also behind ssh, sudo or env. For any other start command, it warns and continues, so pass"
-                    + " --check-zookit COMMAND. A derived check does not compare the data with the heap."
+                    + " zookit, also behind ssh, sudo or env. For any other start command, and to compare the data with the heap, pass"
+                    + " --check-zookit COMMAND. Without that comparison, --yes also needs --skip-data-size."
         },
         footer = {
             "A member is stopped only while all members serve, and keeps its data in place. --back therefore"
@@ -45,6 +44,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class TakeoverCommand extends EnsembleCommand {
     private static final int MIGRATION_COMMANDS = 4;
+    private static final String NO_CHECK = "true";
 
     @Parameters(arity = "0..1", hidden = true)
     private @Nullable String servers;
@@ -83,6 +83,9 @@ public final class TakeoverCommand extends EnsembleCommand {
             description = "Do not prompt. If a step fails, restart the member's previous server and exit.")
     private boolean yes;
 
+    @Option(names = "--skip-data-size", description = "With --yes, migrate even if the data's size was not checked.")
+    private boolean skipDataSize;
+
     @Option(
             names = "--patience",
             paramLabel = "DURATION",
@@ -93,11 +96,16 @@ public final class TakeoverCommand extends EnsembleCommand {
     @Override
     public Integer call() {
         Map<Purpose, String> commands = migrationCommands();
-        int migrationCommandCount = commands.size();
+        boolean onlyPlans = commands.isEmpty();
+        if (!onlyPlans && commands.size() < MIGRATION_COMMANDS) {
+            throw invalid("a migration requires all of --start-apache, --start-zookit, --stop-apache, --stop-zookit,"
+                    + " so that a failed step can be rolled back");
+        }
         Action check = checkZookit != null ? Action.CHECK : Action.DERIVED_CHECK;
-        Optional<String> checkCommand =
-                Optional.ofNullable(checkZookit).or(() -> DerivedCheck.of(Objects.requireNonNullElse(startZookit, "")));
-        checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
+        Optional<String> derived =
+                Optional.ofNullable(checkZookit == null ? startZookit : null).flatMap(DerivedCheck::of);
+        commands.put(
+                new Purpose(check, ServerKind.ZOOKIT), checkZookit != null ? checkZookit : derived.orElse(NO_CHECK));
         long timeoutMillis = TimeUnit.SECONDS.toMillis(patienceSeconds);
         Environment environment;
         Takeover takeover;
@@ -114,21 +122,21 @@ public final class TakeoverCommand extends EnsembleCommand {
             throw invalid(String.valueOf(wrong.getMessage()));
         }
         ServerKind target = back ? ServerKind.APACHE : ServerKind.ZOOKIT;
-        boolean hasAllCommands = migrationCommandCount == MIGRATION_COMMANDS;
-        boolean canStart =
-                takeover.plan(target) || (hasAllCommands && takeover.startMissing() && takeover.plan(target));
-        if (!canStart || (!back && !checkMembers(takeover, environment, check, checkCommand))) {
+        if (!takeover.plan(target) && (onlyPlans || !takeover.startMissing() || !takeover.plan(target))) {
             return ExitCodes.FINDINGS;
         }
-        if (migrationCommandCount == 0) {
+        if (!back) {
+            derived.ifPresent(command -> environment.print("Check derived from --start-zookit: " + command));
+            // Without --yes, the operator sees the warning before the prompt.
+            boolean isWaived = !yes || onlyPlans || skipDataSize || NO_CHECK.equals(checkZookit);
+            if (!takeover.checkConfigurations(check, !isWaived)) {
+                return ExitCodes.FINDINGS;
+            }
+        }
+        if (onlyPlans) {
             environment.print(
                     "Nothing was changed. To migrate, pass the commands that stop and start your servers; see --help.");
             return ExitCodes.NORMAL;
-        }
-        if (!hasAllCommands) {
-            throw invalid(
-                    "a migration requires all of --start-apache, --start-zookit, --stop-apache, --stop-zookit, so that a"
-                            + " failed step can be rolled back");
         }
         boolean confirmed =
                 yes || environment.choose("Begin?", List.of("no", "yes")).equals("yes");
@@ -155,20 +163,5 @@ public final class TakeoverCommand extends EnsembleCommand {
         }
         ToolTarget local = ToolTarget.ofScripts(clientProperties(), err()::println);
         return serverOptions().connect(local, commandLine()).withServers(local.allServers());
-    }
-
-    /** Checks the members' configurations, or warns if there is no command for that. Returns whether to continue. */
-    private static boolean checkMembers(
-            Takeover takeover, Environment environment, Action check, Optional<String> checkCommand) {
-        if (checkCommand.isEmpty()) {
-            environment.print("Warning: the members' configurations were not checked. Add --check-zookit"
-                    + " with a command that runs zkTool.sh check-config on each member.");
-            return true;
-        }
-        if (check == Action.DERIVED_CHECK) {
-            environment.print(
-                    "Check derived from --start-zookit (--check-zookit overrides it): " + checkCommand.orElseThrow());
-        }
-        return takeover.checkConfigurations(check);
     }
 }

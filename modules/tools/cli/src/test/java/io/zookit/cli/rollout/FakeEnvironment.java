@@ -1,5 +1,6 @@
 package io.zookit.cli.rollout;
 
+import io.zookit.health.MembershipLookup;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.SrvrResponse;
 import io.zookit.wire.Endpoint;
@@ -117,7 +118,8 @@ final class FakeEnvironment implements Environment {
         }
         return hidesMembership.contains(address)
                 ? Optional.empty()
-                : MemberIdentity.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0");
+                : MemberIdentity.of(
+                        new MembershipLookup.Identity(all.indexOf(address) + 1, configuration + groups + "version=0"));
     }
 
     @Override

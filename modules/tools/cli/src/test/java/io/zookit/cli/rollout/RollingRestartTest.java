@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.ToolException;
 import io.zookit.health.MemberState;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ class RollingRestartTest {
         });
         assertFalse(roll());
         assertActions("drain 2, restart zk2, drain 3, restart zk3");
-        assertPrinted("until server 3 has synchronized");
+        assertPrinted("until the restarted member has caught up");
     }
 
     @Test
@@ -124,11 +123,64 @@ class RollingRestartTest {
 
     @Test
     void anInterruptionUndoesTheDrain() {
-        command(id -> members.after(1_000, () -> {
-            throw EnsembleAccess.refusal("interrupted");
-        }));
+        RollingRestart restart = new RollingRestart(members, TIMEOUT_MILLIS);
+        command(_ -> members.after(1_000, restart::cancel));
+        assertFalse(restart.run(List.of()));
+        assertActions("drain 2, restart zk2, undo 2");
+        assertPrinted("interrupted");
+    }
+
+    @Test
+    void aFailureOrAnotherDrainDuringTheDrainPreventsTheRestart() {
+        for (Runnable event : List.<Runnable>of(
+                () -> members.server(3).state = MemberState.DOWN, () -> members.server(3).draining = true)) {
+            members = SimulatedMembers.voters(3);
+            members.drain = id -> {
+                members.server(id).draining = true;
+                event.run();
+            };
+            assertFalse(roll());
+            assertActions("drain 2, undo 2");
+        }
+    }
+
+    @Test
+    void aDrainThatIsNotReportedYetIsNoRestart() {
+        members.reportsInstances = false;
+        members.drain = id -> members.after(500, () -> members.server(id).draining = true);
+        command(_ -> {});
         assertFalse(roll());
         assertActions("drain 2, restart zk2, undo 2");
+    }
+
+    @Test
+    void aSecondRunDoesNotSpreadAChangeThatHasBrokenAMember() {
+        command(id -> {
+            members.start(id);
+            members.server(id).report = "alarms=plugin_not_ready";
+        });
+        assertFalse(roll(3L));
+        assertFalse(roll());
+        assertActions("drain 3, restart zk3, drain 3, restart zk3");
+    }
+
+    @Test
+    void aMemberThatIsDownPrecedesOneThatOnlyHasAProblem() {
+        members.server(2).report = "alarms=plugin_not_ready";
+        members.server(3).state = MemberState.DOWN;
+        assertFalse(roll());
+        assertActions("restart zk3, drain 2, restart zk2");
+    }
+
+    @Test
+    void theLeaderIsLastEvenIfAllMembersAreImpaired() {
+        members.servers.values().forEach(server -> server.report = "alarms=plugin_not_ready");
+        command(id -> {
+            members.start(id);
+            members.server(id).report = "";
+        });
+        assertTrue(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3, drain 1, restart zk1");
     }
 
     @Test
@@ -202,7 +254,7 @@ class RollingRestartTest {
         });
         assertFalse(roll());
         assertActions("drain 2, restart zk2, drain 3, restart zk3");
-        assertTrue(roll(3L, 1L), "a problem that preceded the restart is not its failure");
+        assertTrue(roll(1L), "the operator can omit the member");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongToIntFunction;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,9 @@ final class SimulatedMembers implements RollingRestart.Members {
         start(id);
         return 0;
     };
+
+    /** What a drain does to a member. */
+    LongConsumer drain = id -> server(id).draining = true;
 
     private final EnsembleConfig config;
     private final List<Event> events = new ArrayList<>();
@@ -129,7 +133,7 @@ final class SimulatedMembers implements RollingRestart.Members {
         if (member.leads()) {
             leader = leader == 1 ? 2 : 1;
         }
-        server(member.id()).draining = true;
+        drain.accept(member.id());
     }
 
     @Override

@@ -100,5 +100,6 @@ class TakeoverCommandTest {
         assertEquals(2, execute("zk1:none"));
         assertEquals(2, execute("zk1", "--patience", "long"));
         assertEquals(2, execute("zk1", "--stop", "x"));
+        assertEquals(2, execute("zk1", "--stop-apache", "x"));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.health.MembershipLookup;
 import io.zookit.health.PasswordStatus;
 import io.zookit.wire.Endpoint;
 import java.util.LinkedHashMap;
@@ -43,28 +44,37 @@ class TakeoverTest {
 
     @Test
     void everyConfigurationIsCheckedAndEveryFailureIsNamed() {
-        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK, false));
         assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), environment.actions);
         environment.zookitFailsToStart.addAll(List.of(Endpoint.of("a"), Endpoint.of("b")));
-        assertFalse(takeover.checkConfigurations(Environment.Action.CHECK));
+        assertFalse(takeover.checkConfigurations(Environment.Action.CHECK, false));
         assertTrue(printed().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), printed());
     }
 
     @Test
     void aCheckThatOmitsTheDataSizeWarnsAndPasses() {
-        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK, false));
         assertFalse(printed().contains("Warning"), printed());
         environment.tooLargeToLoad.add(Endpoint.of("c"));
-        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK, false));
         assertTrue(printed().contains("Warning: the size of the data was not checked on c:2181."), printed());
     }
 
     @Test
+    void anUncheckedDataSizeStopsTheMigrationUnlessItIsWaived() {
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK, true));
+        assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK, true));
+        environment.tooLargeToLoad.add(Endpoint.of("c"));
+        assertFalse(takeover.checkConfigurations(Environment.Action.CHECK, true));
+        assertTrue(printed().endsWith("add --skip-data-size."), printed());
+    }
+
+    @Test
     void aDerivedCheckStopsTheMigrationOnlyIfItCouldRun() {
-        assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
+        assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK, false));
         assertTrue(printed().contains("the configuration of a:2181 was not checked"), printed());
         environment.zookitFailsToStart.add(Endpoint.of("b"));
-        assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
+        assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK, false));
         assertTrue(printed().contains("failed for b:2181 (exit code 2)."), printed());
     }
 
@@ -201,7 +211,7 @@ class TakeoverTest {
 
     @Test
     void twoNamesOfOneMemberAreNotTwoMembers() {
-        MemberIdentity one = MemberIdentity.of(1L << 56 | 5, "server.1=a:1:2\nserver.2=b:1:2\n")
+        MemberIdentity one = MemberIdentity.of(new MembershipLookup.Identity(1, "server.1=a:1:2\nserver.2=b:1:2\n"))
                 .orElseThrow();
         Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
         memberships.put(Endpoint.of("a"), Optional.of(one));
