@@ -82,8 +82,12 @@ restore_log_directory() {
 # Applies the export file in ZOO_INITIAL_ZNODES in the background, if the ensemble is new; see InitializeCommand. Until that is decided, a file in the
 # data directory holds the time of the first startup. Arguments: that directory, then a command that runs zkCli.sh against this server.
 apply_initial_znodes() {
-  local file="${ZOO_INITIAL_ZNODES:-}" state="$1/initial-znodes" server="$$" delay=1 result reported=""
-  if [ -z "$file" ] || grep -qsx "done" "$state"; then
+  local file="${ZOO_INITIAL_ZNODES:-}" state="$1/initial-znodes" server="$$" delay=1 result reported="" log
+  [ -n "$file" ] || return 0
+  log="$(configured dataLogDir)"
+  # That file outlives data that was deleted, or kept only in memory.
+  if [ -e "$state" ] && [ "$(folders has-data "$1" "${log:-$1}")" = false ]; then rm "$state"; fi
+  if grep -qsx "done" "$state"; then
     return 0
   elif [ ! -f "$file" ] || [ ! -r "$file" ]; then
     echo "ZOO_INITIAL_ZNODES=$file is not a readable file" >&2
@@ -94,7 +98,7 @@ apply_initial_znodes() {
     # These hold the server's options, which may take its ports.
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JVMFLAGS ZK_SERVER
     while sleep "$delay" && kill -0 "$server" 2> /dev/null; do
-      if result="$("${@:2}" -waitforconnection initialize "$file" "$(< "$state")" 2>&1 > /dev/null)"; then
+      if result="$("${@:2}" -waitforconnection initialize "file:$file" / "$(< "$state")" 2>&1 > /dev/null)"; then
         echo "done" > "$state"
         echo "$result"
         break

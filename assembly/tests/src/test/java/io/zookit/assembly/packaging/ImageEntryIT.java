@@ -140,7 +140,7 @@ class ImageEntryIT {
         withServer(
                 variables,
                 port,
-                "not applied yet.*permission denied",
+                "not applied yet.*/app/child",
                 client -> client.setData("/kafka", Client.bytes("changed"), 0));
         try (Running server = enter("docker-entrypoint.sh", variables, "start-foreground")) {
             server.awaitLine(Member.READY);
@@ -161,6 +161,13 @@ class ImageEntryIT {
                 port,
                 "skipping",
                 client -> assertEquals(List.of("zookeeper"), client.getChildren("/", false)));
+        // Without its data, the server is a new ensemble.
+        try (Running reset =
+                Running.start(directory, Map.of(), List.of("rm", "-rf", "data/version-2", "datalog/version-2"))) {
+            assertEquals(0, reset.exitCode(), reset::text);
+        }
+        initialZnodes();
+        withServer(variables, port, "Applied the initial", client -> client.getData("/kafka", false, null));
     }
 
     @Test

@@ -79,6 +79,16 @@ final class Transfer {
         requireNone(writeNotes());
     }
 
+    /** Creates the znodes that the target lacks. Unlike {@link #copy}, it needs no permission to read the target's other znodes. */
+    void createMissing() {
+        source.entries().forEachRemaining(entry -> {
+            counters.add(target.placed(entry));
+            writer.createAncestor(writable(entry));
+        });
+        writer.flush();
+        counters.finish();
+    }
+
     private SavedZnode writable(SubtreeEntry entry) {
         // A live source may have changed since the command checked it.
         if (withAcl) {
