@@ -260,9 +260,31 @@ is_membership() {
   matches "$1" '((server|group|weight)[.][0-9]+|version|dynamicConfigFile|peerType)=.*'
 }
 
+# Arguments: USER:PASSWORD.
+digest_of() {
+  echo "${1%%:*}:$(printf %s "$1" | openssl sha1 -binary | openssl base64)"
+}
+
+# Handles a secret, which a server does not reveal. Arguments: the key, the digest that the ensemble has just accepted from the operator.
+adopt_secret() {
+  local kept
+  kept="$(key="$1=" awk 'index($0, ENVIRON["key"]) == 1' "$work/zoo.cfg")"
+  if [[ -z "$kept" || ("$kept" == *[=,]super:* && "$kept" != *"$2"*) ]]; then
+    remove_setting "$1"
+    skip "The new zoo.cfg lacks $1, whose value the members do not reveal. Copy it from one of them."
+  elif [[ "$1" != *.superDigest ]]; then
+    echo "$1 has the value in $ca/zoo.cfg, because the members do not reveal theirs. If you have changed it, copy it from one of them." >&2
+  fi
+}
+
+remove_setting() {
+  key="$1=" awk 'index($0, ENVIRON["key"]) != 1' "$work/zoo.cfg" > "$work/others"
+  mv "$work/others" "$work/zoo.cfg"
+}
+
 # Writes $work/zoo.cfg: the template of the setup, with the settings of a running member. Names those that cannot be copied.
 adopt_settings() {
-  local settings id home="" line key value
+  local settings id home="" line key value digest
   cp "$ca/zoo.cfg" "$work/zoo.cfg"
   if ! settings="$(as_operator zkTool.sh settings)"; then
     skip "The members' settings cannot be read, so the new zoo.cfg has those of $ca/zoo.cfg. Add any later changes to it."
@@ -270,9 +292,12 @@ adopt_settings() {
   fi
   id="${settings%%$'\n'*}"
   matches "$id" '[0-9]+' || fail 1 "zkTool.sh has printed \"$id\" instead of a server id."
+  # shellcheck source=/dev/null
+  digest="$(. "$directory/operator/env.sh" && digest_of "${ZK_AUTH#digest:}")"
+  ! grep -q 'digestAlg=.*[2-9]' <<< "$settings" || digest=unknown
   [ ! -e "$ca/in-place" ] || home="$(cd "$directory" && pwd)/server-$id"
   while IFS= read -r line; do
-    if [[ "$line" != [!#]*=* || "$line" == config.* || "$settings" == *$'\n'"${line%%=*}="* ]] || is_membership "$line"; then printf '%s\n' "$line"; fi
+    if [[ "$line" != [!#]*=* || "$settings" == *$'\n'"${line%%=*}="* ]] || is_membership "$line"; then printf '%s\n' "$line"; fi
   done < "$ca/zoo.cfg" > "$work/zoo.cfg"
   while IFS= read -r line; do
     key="${line%%=*}" value="${line#*=}"
@@ -280,17 +305,18 @@ adopt_settings() {
     if is_port "$line"; then value=$((value - $(port 0 "$id"))); fi
     [[ -z "$home" || "$value" != "$home"/conf/* ]] || value="/etc/zookit${value#"$home"/conf}"
     [[ -z "$home" || "$value" != "$home"/* ]] || value="/var/lib/zookit${value#"$home"}"
-    if is_membership "$line" || grep -qxF -e "$key=$value" "$work/zoo.cfg"; then
+    # zkServer.sh sets the keys for the log.
+    if is_membership "$line" || matches "$key" 'log[.](dir|file)|root[.]logger' || grep -qxF -e "$key=$value" "$work/zoo.cfg"; then
       continue
     elif [ "$value" = '***' ]; then
-      [[ $'\n'"$(< "$work/zoo.cfg")" == *$'\n'"$key="* ]] || skip "The new zoo.cfg lacks $key, whose value server $id does not reveal. Copy it from there."
+      adopt_secret "$key" "$digest"
     elif ! matches "$key=$value" '[A-Za-z0-9._-]+=[ -~]*' || [[ "$value" == *[\\?]* ]]; then
       skip "The new zoo.cfg lacks the value of $key, which may need escapes. Copy it from server $id."
     elif matches "$key" 'data(Log)?Dir|.*(Port|server)Address|.*httpHost' && ! matches "$value" '0.0.0.0|127.0.0.1|localhost|::1?'; then
       skip "The new zoo.cfg lacks $line, which is specific to server $id. Set the value for the new member."
     else
-      key="$key=" awk 'index($0, ENVIRON["key"]) != 1' "$work/zoo.cfg" > "$work/others"
-      { cat "$work/others" && printf '%s=%s\n' "$key" "$value"; } > "$work/zoo.cfg"
+      remove_setting "$key"
+      printf '%s=%s\n' "$key" "$value" >> "$work/zoo.cfg"
       [[ "$value" != /* || "$key" == *Url ]] || echo "$key names ${line#*=} on server $id. If that is a file or a directory, provide it for the new member." >&2
     fi
   done < <(sed 1d <<< "$settings")
@@ -346,7 +372,7 @@ ensemble() {
   create_ca
   openssl rand -hex 32 > "$ca/secret"
   openssl rand -hex 16 > "$directory/operator/password"
-  digest="super:$(printf 'super:%s' "$(< "$directory/operator/password")" | openssl sha1 -binary | openssl base64)"
+  digest="$(digest_of "super:$(< "$directory/operator/password")")"
   [ -d "$plugins/metrics-prometheus" ] || without_metrics='s/^metricsProvider\./#&/'
   sed -e "$without_metrics" "$bin/../conf/zoo_production.cfg" > "$ca/zoo.cfg"
   printf '%s\n' "" "# The superuser's password is in the operator's directory." "DigestAuthenticationProvider.superDigest=$digest" >> "$ca/zoo.cfg"
@@ -581,12 +607,17 @@ issue_from_next_ca() {
 }
 
 retire_other_cas() {
-  local file
+  local file report
   require_ca
   [ ! -e "$ca/next" ] || fail 1 "The new CA has issued no certificates. Run \"zkSetup.sh replace-ca issue\" first."
   for file in "$directory"/*/{conf/tls/,}tls.crt; do
     is_from_current_ca "$file" || is_revoked "$file" || fail 1 "$file is from another CA, and would be refused. Renew it, or delete its directory."
   done
+  # The others would refuse a member that still presents its old certificate.
+  cp "$ca/ca.crt" "$work"
+  # shellcheck source=/dev/null
+  report="$(. "$directory/operator/env.sh" && ZK_CACERT="$work/ca.crt" "$bin/zkTool.sh" status --timeout 10 2>&1)" || true
+  ! grep 'PKIX path building failed' <<< "$report" >&2 || fail 1 "A member still uses the old CA. Install its renewed certificate, and wait ten seconds."
   for file in "$directory"/*/{conf/tls/,}ca.crt; do
     [ "$file" = "$ca/ca.crt" ] || cp "$ca/ca.crt" "$file"
   done

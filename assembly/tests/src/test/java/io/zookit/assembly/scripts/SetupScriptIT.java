@@ -134,7 +134,7 @@ class SetupScriptIT {
                         + OPERATOR + "zkTool.sh reload")
                 .expect(0);
         page.run("zkSetup.sh member", 0).expect(0, "'server.4=zk4.example.test:" + portsOfNewMember(ensemble) + "'");
-        ensemble.shell("cat ensemble/server-4/conf/zoo.cfg").expect(0, "\nmaxClientCnxns=123");
+        ensemble.shell("cat ensemble/server-4/conf/zoo.cfg").expect(0, "\nmaxClientCnxns=123", "superDigest=super:");
         ensemble.start(4);
         ensemble.server(4).awaitLine(Member.READY);
         for (int id = 1; id <= 4; id++) {
@@ -328,6 +328,21 @@ class SetupScriptIT {
     }
 
     @Test
+    void theOldCaIsNotRetiredWhileAMemberUsesIt() throws Exception {
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
+            ensemble.shell("zkSetup.sh ensemble --in-place zk1.example.test; zkSetup.sh replace-ca trust")
+                    .expect(0);
+            ensemble.start(1);
+            ensemble.await(OPERATOR + "zkTool.sh status", 0, "HEALTHY");
+            ensemble.shell("mkdir copy; cp -R ensemble copy; cd copy; zkSetup.sh replace-ca issue")
+                    .expect(0);
+            ensemble.shell("cd copy; zkSetup.sh replace-ca retire").expect(1, "still uses the old CA");
+            ensemble.shell("cp {copy/,}ensemble/server-1/conf/tls/tls.crt").expect(0);
+            ensemble.await("cd copy; zkSetup.sh replace-ca retire", 0, "install each ca.crt");
+        }
+    }
+
+    @Test
     void aNewMemberGetsTheCurrentSettingsOrTheirNames() throws Exception {
         try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
             int plainPort = Ports.free();
@@ -336,6 +351,10 @@ class SetupScriptIT {
                             conf=$PWD/ensemble/server-1/conf
                             sed -i -e /^autopurge/d -e s/^syncLimit=.*/syncLimit=7/ $conf/zoo.cfg
                             cp $conf/secret $conf/other
+                            echo 'SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Djute.maxbuffer=2000000"' > $conf/java.env
+                            echo renewed > ensemble/operator/password
+                            digest=$(printf super:renewed | openssl sha1 -binary | openssl base64)
+                            sed -i "s|=super:.*|=super:$digest|" $conf/zoo.cfg
                             printf '%%s\\n' metricsProvider.ssl.keyStore.password=hidden session.secretFile=$conf/other \\
                               clientPort=%d clientPortAddress=127.0.0.2 >> $conf/zoo.cfg
                             """.formatted(plainPort)).expect(0);
@@ -346,6 +365,7 @@ class SetupScriptIT {
                     .expect(
                             1,
                             "lacks metricsProvider.ssl.keyStore.password",
+                            "lacks DigestAuthenticationProvider.superDigest",
                             "lacks clientPortAddress=127.0.0.2",
                             "session.secretFile names",
                             "Next, start it");
@@ -353,13 +373,14 @@ class SetupScriptIT {
             String written = Files.readString(conf.resolve("zoo.cfg"));
             List<String> expected = List.of(
                     "syncLimit=7",
+                    "jute.maxbuffer=2000000",
                     "clientPort=" + (plainPort + 1),
                     "secureClientPort=" + ensemble.port(2281, 2),
                     "session.secretFile=" + conf.resolve("other"),
                     "dataDir=" + conf.resolveSibling("data"));
             assertTrue(written.lines().toList().containsAll(expected), written);
-            assertTrue(written.contains("superDigest=super:"), written);
-            for (String absent : List.of("autopurge.", "syncLimit=5", "***", "127.0.0.2", "server-1")) {
+            for (String absent :
+                    List.of("autopurge.", "syncLimit=5", "***", "127.0.0.2", "server-1", "=super:", "log.file")) {
                 assertFalse(written.contains(absent), written);
             }
         }

@@ -20,9 +20,9 @@ public record ConfigEntry(String key, String value, Origin origin) {
     /** The prefix of a key in a system property, or in the file of a client. */
     private static final String PREFIX = "zookeeper.";
 
-    /** A password inside another value, such as a database URL. */
+    /** A password or token inside another value, such as a database URL. */
     private static final Pattern EMBEDDED_CREDENTIALS =
-            Pattern.compile("(?i)(password|pwd|secret|token)=|://[^/@:]*:[^/@]*@");
+            Pattern.compile("(?i)(passw(or)?d|pwd|secret|token|api[-_]?key)=|://([^/@]*|[^/@:]*:[^@]*)@");
 
     /** Formats this entry for a message, such as {@code zoo.cfg:14 plugin.storage=rocks}, with its {@link #shownValue()}. */
     public String shown() {

@@ -165,7 +165,7 @@ public interface RuntimeInfo {
         return "";
     }
 
-    /** Like {@link #startConfiguration}, with the changes that reloads have applied. */
+    /** Like {@link #startConfiguration}, with the settings from system properties, and the changes that reloads have applied. */
     default String currentConfiguration() {
         return "";
     }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The configuration and the system properties, as anyone may see them.
@@ -22,10 +23,14 @@ record MaskedSettings(Predicate<String> isPublicKey) {
 
     /** Returns a line for each key that the file or the embedding program has set. */
     String configuration(Config config) {
-        return config.entries().stream()
+        return lines(config.entries().stream()
                 .filter(entry ->
-                        entry.origin() instanceof Origin.FileLine || entry.origin() instanceof Origin.Application)
-                .filter(entry -> !entry.key().startsWith("config."))
+                        entry.origin() instanceof Origin.FileLine || entry.origin() instanceof Origin.Application));
+    }
+
+    /** Returns a line for each entry, except those that the server sets itself. */
+    String lines(Stream<ConfigEntry> entries) {
+        return entries.filter(entry -> !entry.key().matches("config\\.(file|serverId)"))
                 .map(entry -> entry.key() + "=" + entry.shownValue(isPublicKey.test(entry.key())) + "\n")
                 .collect(Collectors.joining());
     }

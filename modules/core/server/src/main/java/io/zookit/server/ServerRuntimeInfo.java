@@ -314,7 +314,7 @@ final class ServerRuntimeInfo implements RuntimeInfo {
 
     @Override
     public String currentConfiguration() {
-        return masked.configuration(running.get());
+        return masked.lines(running.get().entries().stream());
     }
 
     @Override

@@ -58,6 +58,10 @@ class MaskedSettingsTest {
         "auth.own.url, ldap://directory, ldap://directory",
         "ownUrl, ldap://directory, ldap://directory",
         "auth.own.url, ldap://zk:k7Qw9@directory, ***",
+        "auth.own.url, ldap://zk:k7/Qw9@directory, ***",
+        "auth.own.url, https://k7Qw9@keys/jwks, ***",
+        "auth.own.url, https://keys/jwks?api_key=k7Qw9, ***",
+        "auth.own.url, https://keys/zk@example.org, https://keys/zk@example.org",
         "auth.own.url, jdbc:h2:zk?password=k7Qw9, ***",
         "ssl.keyStore.password, k7Qw9, ***",
         "session.secretUse, require, require"
@@ -73,6 +77,16 @@ class MaskedSettingsTest {
         String messages =
                 StartupCheck.ofConfiguration(config, source).problems().toString();
         assertEquals(shown.equals(value), messages.contains(value), messages);
+    }
+
+    @Test
+    void theSettingsForANewMemberIncludeSystemProperties() {
+        Map<String, String> properties =
+                Map.of("jute.maxbuffer", "2000000", "zookeeper.ssl.keyStore.password", "k7Qw9");
+        assertEquals(
+                "config.strict=true\njute.maxbuffer=2000000\nssl.keyStore.password=***\n",
+                new MaskedSettings(_ -> false)
+                        .lines(Config.parse("zoo.cfg", "config.strict=true", properties).entries().stream()));
     }
 
     @Test
