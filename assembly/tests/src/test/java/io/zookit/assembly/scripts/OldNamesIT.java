@@ -40,9 +40,17 @@ class OldNamesIT {
 
     /** Runs a class from the class path, with the distribution's jars, as users do. */
     private String java(int exitCode, String classPath, String name, Object... arguments) throws InterruptedException {
+        // The process has no locale, and the JDK formats a time with a space that is not ASCII.
         return run(
                 exitCode,
-                List.of(JAVA, "-XX:TieredStopAtLevel=1", "-Dslf4j.internal.verbosity=ERROR", "-cp", classPath, name),
+                List.of(
+                        JAVA,
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dstdout.encoding=UTF-8",
+                        "-Dslf4j.internal.verbosity=ERROR",
+                        "-cp",
+                        classPath,
+                        name),
                 arguments);
     }
 
