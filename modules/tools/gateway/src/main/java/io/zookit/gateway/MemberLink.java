@@ -109,8 +109,8 @@ final class MemberLink implements ByteReceiver {
     }
 
     /**
-     * Returns the value for the engine's peer port, which only selects the cached TLS session. JDK 17 keeps one single-use ticket for each host and
-     * port, so with the real port, most concurrent handshakes would be full ones.
+     * Returns the value for the engine's peer port, which only selects the cached TLS session. The JDK keeps at most ten single-use tickets for
+     * each host and port, so with the real port, further concurrent handshakes would be full ones.
      */
     private int sessionCacheKey(int slot) {
         return (member.report().address().hashCode() * HandshakeQueue.CONCURRENT_MAX + slot) & Integer.MAX_VALUE;
