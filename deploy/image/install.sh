@@ -29,4 +29,4 @@ ln -s "$scripts/run.sh" /run.sh
 ln -s /opt/zookit/bin /opt/bitnami/zookeeper/bin
 
 # Shortens starts. Without it they only take longer.
-ZOOCFGDIR=/opt/zookit/conf /opt/zookit/bin/zkArchive.sh || echo "no CDS archive was created, so this image starts more slowly" >&2
+ZOOCFGDIR=/opt/zookit/conf /opt/zookit/bin/zkArchive.sh || echo "no class archive was created, so this image starts more slowly" >&2

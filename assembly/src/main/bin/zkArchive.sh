@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Usage: zkArchive.sh [--config DIR]
 #
-# Builds a class data sharing (CDS) archive, which shortens startup. "zkServer.sh start" runs this script after the first start of a
-# distribution and after Java or the jars have changed; run it yourself if the server is started in another way. It records the startup of a
-# server with a standard storage engine, a temporary data directory and a free loopback port. The new archive replaces the old one once it is
-# complete, and zkServer.sh uses it as long as it matches.
+# Builds the class archives, which shorten startup: the server's ahead-of-time (AOT) cache, and a class data sharing (CDS)
+# archive for each of zkCli.sh and zkTool.sh. "zkServer.sh start" runs this script after the first start of a distribution and after Java or
+# the jars have changed; run it yourself if the server is started in another way. It records a server with a standard storage engine, a
+# temporary data directory and a free loopback port. A new archive replaces the old one once it is complete, and is used as long as it matches.
 #
 # Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.
 
@@ -34,7 +34,7 @@ fi
 archive="$ZOOKEEPER_PREFIX/classes.jsa"
 case "$archive" in
   *[[:space:]]*)
-    echo "no archive: Java cannot create a CDS archive in a path that contains a space: $ZOOKEEPER_PREFIX" >&2
+    echo "no archive: Java cannot create a class archive in a path that contains a space: $ZOOKEEPER_PREFIX" >&2
     exit 1
     ;;
 esac
@@ -94,10 +94,16 @@ fi
 
 # The options of the server, but for those that would take its memory a second time, its ports or the files of its logs.
 read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
+inspect_user_flags
+# Java rejects a cache of linked classes if an agent or JMX adds a module, and the recorded server runs without those.
 JVMFLAGS=""
+if starts_jmx || [[ "${all_user_flags[*]}" =~ -javaagent|-agent(lib|path)|-Dcom\.sun\.management ]]; then
+  JVMFLAGS=-XX:-AOTClassLinking
+fi
 for flag in "${user_flags[@]}"; do
   case "$flag" in
     -javaagent* | -agent* | -Xlog* | -Xm* | *HeapSize=* | *NewSize=* | *RAMPercentage=* | *PreTouch | *FlightRecording* | -Dcom.sun.management.*) ;;
+    -Xshare:* | -XX:SharedArchiveFile=* | -XX:AOT*) ;;
     *[[:space:]]*\'*) JVMFLAGS="$JVMFLAGS \"$flag\"" ;;
     *[[:space:]]*) JVMFLAGS="$JVMFLAGS '$flag'" ;;
     *) JVMFLAGS="$JVMFLAGS $flag" ;;
@@ -113,7 +119,7 @@ export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CON
 export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
 unset ZOO_FOOTPRINT ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
-JVMFLAGS="$JVMFLAGS -XX:DumpLoadedClassList=$new.list" \
+JVMFLAGS="$JVMFLAGS -XX:AOTMode=record -XX:AOTConfiguration=$new.recording" \
   "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
 server=$!
 tenths=0
@@ -143,10 +149,16 @@ run_tool() {
 }
 run_tool "-XX:DumpLoadedClassList=$new.tool"
 run_tool "-XX:DumpLoadedClassList=$new.json" --json
-JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new -Xlog:cds=off -Xlog:cds+dynamic=off" \
+JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new $quiet_class_archive" \
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
-printf '%s\n' "create /archive" "set /archive data" "delete /archive" |
-  JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
+# The cache has the profiles of the methods that these requests make hot, so that a server compiles them sooner.
+{
+  echo "create /archive"
+  for ((round = 0; round < 500; round++)); do
+    printf '%s\n' "set /archive data" "get /archive" "get /archive" "stat /archive" "ls /"
+  done
+  echo "delete /archive"
+} | JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
 for ((tenths = 0; tenths < 50; tenths++)); do
   [ -e "$request" ] || [ -e "$request.running" ] || break
   sleep 0.1
@@ -154,14 +166,15 @@ done
 kill "$server"
 wait "$server"
 
-# A static archive, unlike a dynamic one, also holds heap objects and method handle classes, which saves a tenth of the CPU time of startup.
-if ! JVMFLAGS="$JVMFLAGS -Xshare:dump -XX:SharedClassListFile=$new.list -XX:SharedArchiveFile=$new" \
+# Cached adapters are machine code for this processor, and would crash a server that runs an image on another one.
+JVMFLAGS+=" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"
+if ! JVMFLAGS="$JVMFLAGS -XX:AOTMode=create -XX:AOTConfiguration=$new.recording -XX:AOTCache=$new" \
   "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 || [ ! -f "$new" ]; then
   echo "no archive: Java could not write $new" >&2
   tail -n 20 "$work/output" >&2
   exit 1
 fi
-# Only a static archive can hold picocli, whose class files have an old version. It cannot if a listed lambda, or its class, links it.
+# Only a static CDS archive can hold picocli, whose class files have an old version. It cannot if a listed lambda, or its class, links it.
 # The two lists number their classes differently, and the JDK's own class loaders need no numbers.
 if ! sed -E '/^@.*(picocli\/|io\/zookit\/cli\/Main )| source: /d; s/ id: [0-9]+$//' "$new.tool" "$new.json" > "$new.tool.list" 2> /dev/null ||
   ! run_tool "-XX:+UseG1GC -Xshare:dump -XX:SharedClassListFile=$new.tool.list -XX:SharedArchiveFile=$tool.new"; then

@@ -30,7 +30,7 @@ read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 default_tool_flags
 if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
   # Made by zkArchive.sh, as that of the server.
-  tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
+  tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "$quiet_class_archive")
 fi
 # With a person in front of it: lines are edited and completed, and much is deleted only after a question.
 ! { [ -t 0 ] && [ -t 1 ]; } || tool_flags+=("-Dzookit.prompt=true")

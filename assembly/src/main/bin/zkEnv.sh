@@ -501,6 +501,12 @@ add_default_heap() {
   fi
 }
 
+# Returns whether the variables ask for JMX at the server's startup. Tools of the same user on this machine (jconsole, jcmd) switch JMX on
+# themselves; to have it ready for them would cost a tenth of the time of a start.
+starts_jmx() {
+  [ "${JMXDISABLE:-false}" = false ] && { [ -n "${JMXPORT:-}" ] || [ "${JMXLOCALONLY:-true}" != true ]; }
+}
+
 # Exits if ZOO_FOOTPRINT has an unknown value.
 check_footprint() {
   case "${ZOO_FOOTPRINT:-default}" in
@@ -614,7 +620,10 @@ is_class_archive_from_here() {
   tail -c 8192 "$ZOOKEEPER_PREFIX/classes.jsa" 2> /dev/null | LC_ALL=C grep -qaxF "$class_archive_trailer"
 }
 
-# Returns whether the server's class data sharing archive should be used. A JVM that rejects the archive does not fall back to the JDK's own,
+# Java would log each reason for ignoring an archive on standard output.
+quiet_class_archive='-Xlog:cds*=off,aot*=off'
+
+# Returns whether the server's archive should be used. A JVM that rejects the archive does not fall back to the JDK's own,
 # so an archive is skipped if it is older than a jar, or if its header names another Java release.
 use_class_archive() {
   local archive="$ZOOKEEPER_PREFIX/classes.jsa" jar

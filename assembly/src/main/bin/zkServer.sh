@@ -266,6 +266,12 @@ add_large_heap_options() {
   esac
 }
 
+# Java refuses to start with an AOT cache and an option for another archive, or if the old generation is too small for the cache's objects.
+conflicts_with_aot_cache() {
+  local archives='AOT|Shared(Archive|ClassList)File|DumpLoadedClassList|ArchiveClassesAtExit|RecordDynamicDumpInfo'
+  [[ "${all_user_flags[*]}" =~ -Xshare:|-Xmn|-XX:[+-]?($archives|(Max)?NewSize) ]]
+}
+
 # Fills java_command with everything but the redirections.
 build_java_command() {
   local level console file logback server_path logging_path user_flags
@@ -298,9 +304,9 @@ build_java_command() {
   # After the startup, the heap does not shrink, because clients would wait for the page faults when it grows again.
   add_default_options -XX:MaxHeapFreeRatio=100
   add_heap_options
-  if use_class_archive; then
-    # Built by zkArchive.sh. The JVM validates it further, and silently skips the classes that do not match.
-    java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
+  if ! conflicts_with_aot_cache && use_class_archive; then
+    # Built by zkArchive.sh. The JVM validates it further, and runs without it if it does not match.
+    java_command+=("-XX:AOTCache=$ZOOKEEPER_PREFIX/classes.jsa" "$quiet_class_archive")
   fi
   # Libraries in plugins use native code and sun.misc.Unsafe, about which Java would warn. The kernel passes native access on to the plugins.
   java_command+=(--enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow)
@@ -330,14 +336,7 @@ build_java_command() {
 # JMX as asked for by JMXDISABLE, JMXLOCALONLY, JMXPORT, JMXAUTH, JMXSSL and JMXHOSTNAME.
 build_jmx_flags() {
   jmx_flags=()
-  if [ "${JMXDISABLE:-false}" != "false" ]; then
-    return
-  fi
-  # Tools of the same user on this machine (jconsole, jcmd) switch JMX on themselves when they come; to have it ready for them would
-  # cost a tenth of the time of a start.
-  if [ -z "${JMXPORT:-}" ] && [ "${JMXLOCALONLY:-true}" = "true" ]; then
-    return
-  fi
+  starts_jmx || return 0
   jmx_flags+=("-Dcom.sun.management.jmxremote")
   if [ -z "${JMXPORT:-}" ]; then
     jmx_flags+=("-Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY")

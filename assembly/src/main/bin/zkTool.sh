@@ -156,7 +156,7 @@ use_class_path() {
   local first_jars zookit_jars other_jars jar classpath
   # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
   if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$heap_megabytes" -lt 32000 ] && use_class_archive; then
-    tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
+    tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "$quiet_class_archive")
   fi
   # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
   first_jars="" zookit_jars="" other_jars=""

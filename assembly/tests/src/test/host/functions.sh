@@ -2,7 +2,7 @@
 # Sourced by each step of a test of the package, in the guest.
 export DEBIAN_FRONTEND=noninteractive PATH="$PATH:/opt/zookit/bin" JVMFLAGS=-XX:TieredStopAtLevel=1
 
-# Installs the package "current" or "previous" without its class data archive, which takes minutes in a guest.
+# Installs the package "current" or "previous" without its class archive, which takes minutes in a guest.
 install_package() {
   mkdir -p /opt/zookit
   echo 1 > /opt/zookit/classes.jsa.busy

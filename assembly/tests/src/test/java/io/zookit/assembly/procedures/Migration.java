@@ -297,9 +297,8 @@ final class Migration {
     }
 
     private ToolRun tool(String... arguments) throws Exception {
-        // These options halve the time of check-config, which ignores CLIENT_JVMFLAGS.
-        String options = "-XX:TieredStopAtLevel=1 -Xlog:cds=off -XX:SharedArchiveFile="
-                + Distribution.built().directory().resolve("classes.jsa");
+        // check-config ignores CLIENT_JVMFLAGS.
+        String options = "-XX:TieredStopAtLevel=1";
         return ToolRun.tool(member.configuration().getParent(), Map.of("JVMFLAGS", options), arguments);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The class data sharing archive, which speeds up every startup after the first. */
+/** The class archives, which speed up every startup after the first. */
 @Tag("premerge")
 class ClassArchiveIT {
     @TempDir
@@ -124,6 +124,8 @@ class ClassArchiveIT {
         }
         assertArchived(loadedByMember, "io.zookit.zab.ZabNode ");
 
+        assertOtherOptionsCostOnlySpeed(kit);
+
         // In a copy, the archived classes would keep their old location, and Logback's sealed packages would fail to
         // load.
         Distribution copy = kit.copyTo(directory.resolve("copy"));
@@ -192,10 +194,26 @@ class ClassArchiveIT {
         ToolRun.of(directory, Map.of(), command).expect(1, "lacks a standard storage");
     }
 
+    /** Java rejects the archive with the first options, and would refuse to start with it and one of the last three. */
+    private void assertOtherOptionsCostOnlySpeed(Distribution kit) throws Exception {
+        for (String option : List.of(
+                "-XX:-UseCompressedOops",
+                "-XX:+UseCompactObjectHeaders",
+                "--add-modules=java.instrument",
+                "-Xms256m -Xmn255m",
+                "-Xshare:auto",
+                "-XX:DumpLoadedClassList=" + directory.resolve("list"))) {
+            try (Running java = run(kit, Map.of("JVMFLAGS", option + " --dry-run"), "start-foreground")) {
+                assertEquals(0, java.exitCode(), java::text);
+                assertFalse(java.text().matches("(?is).*\\b(warning|error)\\b.*"), java::text);
+            }
+        }
+    }
+
     private boolean usesArchive(Distribution kit) throws Exception {
         try (Running command = run(kit, Map.of(), "print-cmd")) {
             assertEquals(0, command.exitCode(), command::text);
-            return command.text().contains("SharedArchiveFile");
+            return command.text().contains("AOTCache");
         }
     }
 

@@ -61,7 +61,7 @@ record BenchmarkOptions(
               --freeze             the same when the leader is frozen with SIGSTOP, so that its connections stay open
               --footprint          memory, CPU time and wakeups of idle servers and gateways, memory after 100,000 sets, CPU time of tools
               --counts             allocated bytes, system calls and context switches per request, classes at startup and idle wakeups
-              --start              the time from launch to the first acknowledged write, with and without the CDS archive
+              --start              the time from launch to the first acknowledged write, with and without the class archive
               --old-directory      startup, idle CPU time and the first purge with 10,000 snapshots and log files
               --tools              CPU time of backup, restore, export and undelete with a tree of --znodes
               --comeback           the time until all clients of a killed leader are served by the other two servers
