@@ -217,9 +217,9 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     /** Requests the next znodes, and returns the response for the first of them. */
     private CompletableFuture<Result> prefetch() {
         PendingZnode first = pending.element();
-        if (content != Content.NONE && first.stat != null && first.response != null) {
+        if (first.response != null && (content == Content.NONE || first.stat != null)) {
             // Prefetch more only when the current batch is used up. Refilling the window after each znode would produce
-            // batches of one.
+            // batches of one. The window for data of unknown size is too small to let it drain.
             return first.response;
         }
         CompletableFuture<Result> response = request(first);
