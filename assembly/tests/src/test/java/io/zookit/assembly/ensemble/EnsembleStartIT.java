@@ -108,7 +108,7 @@ class EnsembleStartIT {
             ensemble.start(1);
             ensemble.start(3);
             String line = ensemble.member(3).process().awaitLine("Not voting in leader elections");
-            assertTrue(line.contains("the servers [1] report data") && line.contains("initialize"), line);
+            assertTrue(line.contains("the servers [1] report data") && line.contains("zkTool.sh status"), line);
             assertTrue(line.contains("server 2 (127.0.0.1:" + ensemble.member(2).electionPort() + ")"), line);
             assertTrue(ensemble.leader().isEmpty(), ensemble.text());
             // No member leads until the one with all writes returns, so nothing is lost.
