@@ -1,5 +1,6 @@
 package io.zookit.shell;
 
+import io.zookit.client.AccessList;
 import io.zookit.client.ChildStats;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
@@ -11,12 +12,14 @@ import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.LinkedPath;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -30,11 +33,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the server can list children with their stats, a leaf needs no getChildren request, and data is read in
  * batches. The data is not requested as part of that list, because the size of the response would not be known in
- * advance, and because the list does not distinguish null from empty data. Wherever such a list is unavailable, each
- * child is read with its own requests.
+ * advance, and because the list does not distinguish null from empty data. Wherever such a list is unavailable, the
+ * stats of many siblings are read before their data, so that their sizes determine how many are prefetched.
  */
 final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private static final int PREFETCH_ZNODES = 200;
+    /** The maximum number of stats that are requested together when the parent's listing had none. */
+    private static final int PREFETCH_STATS = 1_000;
     /** Bounds the estimated size of the responses that one prefetch requests. */
     private static final long PREFETCH_BYTES = 8 * 1024 * 1024;
     /** Bounds the total path length of the prefetched znodes. */
@@ -100,10 +105,16 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     /** A znode to visit. */
     private static final class PendingZnode extends LinkedPath {
         /**
-         * The stat from the parent's listing, or {@code null} if the listing had no stats. A stat here also proves that
-         * the znode is readable.
+         * The stat from the parent's listing or from {@link #readStats}, or {@code null} if it is unknown. A stat from
+         * the listing also proves that the znode is readable.
          */
-        private final @Nullable Stat stat;
+        private @Nullable Stat stat;
+
+        /** The ACL, if {@link #readStats} has read it. */
+        private @Nullable AccessList acl;
+
+        /** The result, if the server refused the request of {@link #readStats}. */
+        private @Nullable Result unreadable;
 
         private final int depth;
         private @Nullable CompletableFuture<Result> response;
@@ -124,6 +135,11 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private final Deque<PendingZnode> pending = new ArrayDeque<>();
     private @Nullable Node next;
     private long prefetchedChars;
+    /**
+     * Whether the server has listed children with their stats, which implies that it supports multiRead. ZooKeeper
+     * before 3.6 closes the connection when it receives a multiRead.
+     */
+    private boolean supportsMultiRead;
 
     private SubtreeWalk(
             Client client,
@@ -201,6 +217,8 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
             Result result = Client.await(response);
             Node node = result.node();
             znode.response = null;
+            znode.acl = null;
+            supportsMultiRead |= !result.childStats().isEmpty();
             prefetchedChars -= node.path().length();
             boolean deleted = node.error() != null && node.error().code() == ErrorCode.NO_NODE;
             if (!deleted) {
@@ -217,10 +235,13 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     /** Requests the next znodes, and returns the response for the first of them. */
     private CompletableFuture<Result> prefetch() {
         PendingZnode first = pending.element();
-        if (first.response != null && (content == Content.NONE || first.stat != null)) {
+        if (first.response != null) {
             // Prefetch more only when the current batch is used up. Refilling the window after each znode would produce
-            // batches of one. The window for data of unknown size is too small to let it drain.
+            // batches of one.
             return first.response;
+        }
+        if (content != Content.NONE) {
+            readStats();
         }
         CompletableFuture<Result> response = request(first);
         int count = 0;
@@ -236,6 +257,54 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         return response;
     }
 
+    /** Reads the stats of the next znodes if their size is unknown and they are too many for one prefetch. */
+    private void readStats() {
+        List<PendingZnode> unknown = pending.stream()
+                .takeWhile(znode -> znode.stat == null && znode.response == null)
+                .limit(PREFETCH_STATS)
+                .toList();
+        if (unknown.size() <= PREFETCH_BYTES / UNKNOWN_DATA_BYTES) {
+            return;
+        }
+        List<CompletableFuture<?>> responses = new ArrayList<>();
+        long chars = 0;
+        while (responses.size() < unknown.size() && chars < PREFETCH_CHARS) {
+            PendingZnode znode = unknown.get(responses.size());
+            String path = znode.path();
+            chars += path.length();
+            responses.add(readStat(znode, path));
+        }
+        Client.await(CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new)));
+        supportsMultiRead = supportsMultiRead || listsWithStats(unknown);
+    }
+
+    /** Records the stat or the error in the znode. The caller must not access the znode until the future completes. */
+    private CompletableFuture<?> readStat(PendingZnode znode, String path) {
+        // The response to getACL includes the stat.
+        CompletableFuture<Stat> stat = content == Content.DATA_AND_ACL
+                ? client.accessList(path).thenApply(acl -> {
+                    znode.acl = acl;
+                    return acl.stat();
+                })
+                : client.stat(path, null);
+        return stat.thenAccept(known -> znode.stat = known).exceptionally(failure -> {
+            znode.unreadable = failed(path, znode.depth, failure);
+            return null;
+        });
+    }
+
+    /** Tests on a leaf, whose response is small, whether the server lists children with their stats. */
+    private boolean listsWithStats(List<PendingZnode> znodes) {
+        return znodes.stream()
+                .filter(znode -> znode.stat != null && znode.stat.numChildren() == 0)
+                .findFirst()
+                .map(leaf -> Client.await(client.tryChildrenWithStats(leaf.path())
+                        .thenApply(Optional::isPresent)
+                        // The leaf has been deleted, or the session has failed, which the next read reports.
+                        .exceptionally(_ -> false)))
+                .orElse(false);
+    }
+
     private long estimatedBytes(@Nullable Stat stat) {
         long children = stat == null ? 0 : (long) stat.numChildren() * CHILD_BYTES;
         return content == Content.NONE ? children : children + (stat == null ? UNKNOWN_DATA_BYTES : stat.dataLength());
@@ -246,26 +315,44 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         if (response == null) {
             String path = znode.path();
             prefetchedChars += path.length();
-            response = read(path, znode.depth, znode.stat).exceptionally(failure -> failed(path, znode.depth, failure));
+            response = znode.unreadable != null
+                    ? CompletableFuture.completedFuture(znode.unreadable)
+                    : read(path, znode).exceptionally(failure -> failed(path, znode.depth, failure));
             znode.response = response;
         }
         return response;
     }
 
-    private CompletableFuture<Result> read(String path, int depth, @Nullable Stat known) {
+    private CompletableFuture<Result> read(String path, PendingZnode znode) {
+        int depth = znode.depth;
+        Stat known = znode.stat;
         if (content == Content.NONE) {
             return list(path, depth, known).thenApply(listing -> result(path, depth, listing, null, List.of()));
         }
-        CompletableFuture<Data> data = known == null ? client.get(path, null) : batches.get(path, known.dataLength());
+        CompletableFuture<Data> data =
+                known != null && supportsMultiRead ? batches.get(path, known.dataLength()) : client.get(path, null);
         // The stat that comes with the data of a leaf is newer than the one from its parent's listing.
         CompletableFuture<Listing> listing = known != null && known.numChildren() == 0
                 ? data.thenCompose(current -> list(path, depth, current.stat()))
                 : list(path, depth, known);
         CompletableFuture<List<Acl>> acl = content == Content.DATA_AND_ACL
-                ? client.accessList(path).thenApply(list -> list.entries())
+                ? readAcl(path, znode.acl, data).thenApply(AccessList::entries)
                 : CompletableFuture.completedFuture(List.of());
         return listing.thenCompose(listed ->
                 data.thenCombine(acl, (value, entries) -> result(path, depth, listed, value.bytes(), entries)));
+    }
+
+    /** Reuses an ACL that was read earlier only if it still applied when the data was read. */
+    private CompletableFuture<AccessList> readAcl(
+            String path, @Nullable AccessList earlier, CompletableFuture<Data> data) {
+        if (earlier == null) {
+            return client.accessList(path);
+        }
+        return data.thenCompose(
+                current -> current.stat().czxid() == earlier.stat().czxid()
+                                && current.stat().aversion() == earlier.stat().aversion()
+                        ? CompletableFuture.completedFuture(earlier)
+                        : client.accessList(path));
     }
 
     /**

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ final class WriteCommands {
     private static final int DEFAULT_DELETE_BATCH_SIZE = 1000;
     /** Deleting more znodes than this needs confirmation. */
     private static final int DELETES_WITHOUT_CONFIRMATION = 20;
+    /** The number of ACL changes that {@code setAcl -R} sends before it waits for their responses. */
+    private static final int ACL_BATCH_SIZE = 200;
     /** The option that reads raw data from a file, or from standard input for {@code -}. */
     private static final String INPUT = "i";
 
@@ -197,22 +200,44 @@ final class WriteCommands {
     private static void setAccessList(Shell shell, Arguments arguments) {
         arguments.requireAtMost(2);
         List<Acl> acl = TextFormats.accessList(arguments.operands().get(1));
+        int version = version(arguments);
         if (!arguments.has("R")) {
-            setAccessList(shell, arguments, arguments.path(), acl);
+            awaitAccessLists(shell, arguments, List.of(shell.client().setAccessList(arguments.path(), acl, version)));
             return;
         }
         // List each znode just before it is changed. The writes are slow, so a stat from the parent's listing could be
         // stale and miss children created in the meantime.
         SubtreeWalk walk = SubtreeWalk.listingEach(shell.client(), arguments.path(), null);
-        while (walk.hasNext()) {
-            setAccessList(shell, arguments, walk.next().readable().path(), acl);
+        // The top is changed on its own, so that nothing changes if the server rejects the ACL or the user.
+        for (int batchSize = 1; walk.hasNext(); batchSize = ACL_BATCH_SIZE) {
+            List<CompletableFuture<Stat>> responses = new ArrayList<>();
+            try {
+                while (responses.size() < batchSize && walk.hasNext()) {
+                    responses.add(
+                            shell.client().setAccessList(walk.next().readable().path(), acl, version));
+                }
+            } catch (ClientException unreadable) {
+                responses.add(CompletableFuture.failedFuture(unreadable));
+            }
+            awaitAccessLists(shell, arguments, responses);
         }
     }
 
-    private static void setAccessList(Shell shell, Arguments arguments, String path, List<Acl> acl) {
-        Stat stat = Client.await(shell.client().setAccessList(path, acl, version(arguments)));
-        if (arguments.has("s")) {
-            TextFormats.print(stat, shell.out());
+    /** Waits for every response, and prints the stats if requested. Then throws the first error, if there is one. */
+    private static void awaitAccessLists(Shell shell, Arguments arguments, List<CompletableFuture<Stat>> responses) {
+        ClientException firstFailure = null;
+        for (CompletableFuture<Stat> response : responses) {
+            try {
+                Stat stat = Client.await(response);
+                if (arguments.has("s")) {
+                    TextFormats.print(stat, shell.out());
+                }
+            } catch (ClientException failure) {
+                firstFailure = firstFailure == null ? failure : firstFailure;
+            }
+        }
+        if (firstFailure != null) {
+            throw firstFailure;
         }
     }
 

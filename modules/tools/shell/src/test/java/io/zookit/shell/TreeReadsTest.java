@@ -2,6 +2,7 @@ package io.zookit.shell;
 
 import static io.zookit.model.CreateMode.PERSISTENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -21,6 +22,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.model.Stat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +62,14 @@ class TreeReadsTest {
         final Client client;
         final BlockingClient znodes;
         final Shell shell;
-        final ByteArrayOutputStream output = new ByteArrayOutputStream();
+        Consumer<String> onOutput = _ -> {};
+        final ByteArrayOutputStream output = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                super.write(bytes, offset, length);
+                onOutput.accept(new String(bytes, offset, length, UTF_8));
+            }
+        };
 
         Fixture(Map<String, String> settings) throws IOException {
             home = Files.createTempDirectory(directory, "server");
@@ -94,6 +104,41 @@ class TreeReadsTest {
             znodes.create("/partly/leaf", "value".getBytes(UTF_8), PERSISTENT, UNREADABLE, 0);
             znodes.create("/partly/parent", null, PERSISTENT, UNREADABLE, 0);
             znodes.create("/partly/parent/below", "value".getBytes(UTF_8), PERSISTENT);
+        }
+
+        /** Creates a znode whose children are named in ascending order, from {@code n000000}. */
+        void createDirectory(String path, int children, int dataBytes) {
+            znodes.create(path, null, PERSISTENT);
+            int perMulti = Math.max(1, 500_000 / (100 + dataBytes));
+            for (int from = 0; from < children; from += perMulti) {
+                znodes.multi(IntStream.range(from, Math.min(children, from + perMulti))
+                        .<Change>mapToObj(n ->
+                                new Change.Create(child(path, n), new byte[dataBytes], PERSISTENT, Acl.OPEN_UNSAFE, 0))
+                        .toList());
+            }
+        }
+
+        /** Returns the number of requests that the server has received, once it has all that the shell has sent. */
+        private long sentRequests() {
+            Client.await(shell.client().sync("/"));
+            return server.requests();
+        }
+
+        /**
+         * Counts the steps of an action that were preceded by new requests, which is how often the action refilled its
+         * pipeline. The action reports each step to the given callback.
+         */
+        int refills(Consumer<Runnable> action) {
+            long before = sentRequests();
+            long[] last = {sentRequests()};
+            long ownRequests = last[0] - before;
+            int[] refills = {0};
+            action.accept(() -> {
+                long sent = sentRequests();
+                refills[0] += sent - last[0] > ownRequests ? 1 : 0;
+                last[0] = sent;
+            });
+            return refills[0];
         }
 
         /** Returns the exit code and the output. */
@@ -178,6 +223,146 @@ class TreeReadsTest {
             String copy = "cp /wide file:" + with.home.resolve("copy");
             assertTrue(with.requests(() -> with.run(copy)) < znodes + 30);
         }
+    }
+
+    @Test
+    void childrenWithoutStatsAreReadInBatches() throws IOException {
+        try (Fixture fixture = new Fixture(WITHOUT_PLUGIN)) {
+            fixture.createDirectory("/flat", 250, 10);
+            for (SubtreeWalk.Content content : SubtreeWalk.Content.values()) {
+                int refills = fixture.refills(step -> SubtreeWalk.over(fixture.shell.client(), "/flat", content)
+                        .forEachRemaining(_ -> step.run()));
+                assertBatched(refills, content.toString());
+            }
+            // The server has not shown that it supports multiRead, so each child takes a getACL and a getData.
+            long requests = fixture.requests(() -> fixture.run("cp /flat file:" + fixture.home.resolve("copy")));
+            assertTrue(requests >= 500 && requests < 530, "requests: " + requests);
+        }
+    }
+
+    @Test
+    void directoryTooWideForAListWithStatsTakesOneRequestPerChild() throws IOException {
+        int children = 100_001;
+        try (Fixture fixture = new Fixture(WITH_PLUGIN)) {
+            fixture.createDirectory("/flat", children, 10);
+            long requests = fixture.requests(() -> {
+                SubtreeWalk walk = SubtreeWalk.over(fixture.client, "/flat", SubtreeWalk.Content.DATA_AND_ACL);
+                assertEquals(children, walk.next().names().size());
+                for (int n = 0; n < 5_000; n++) {
+                    SubtreeWalk.Node node = walk.next();
+                    assertEquals(child("/flat", n), node.path());
+                    assertArrayEquals(new byte[10], node.data());
+                    assertEquals(Acl.OPEN_UNSAFE, node.acl());
+                }
+            });
+            assertTrue(requests < 5_100, "requests: " + requests);
+        }
+    }
+
+    @Test
+    void largeValuesLimitThePrefetch() throws IOException {
+        try (Fixture fixture = new Fixture(WITHOUT_PLUGIN)) {
+            fixture.createDirectory("/flat", 24, 1_000_000);
+            SubtreeWalk walk = SubtreeWalk.over(fixture.shell.client(), "/flat", SubtreeWalk.Content.DATA);
+            walk.next();
+            // Eight values fit into one prefetch.
+            int refills = fixture.refills(step -> walk.forEachRemaining(_ -> step.run()));
+            assertTrue(refills >= 3, "refills: " + refills);
+        }
+    }
+
+    @Test
+    void aChildThatChangesAfterItsStatWasReadIsReadAgain() throws IOException {
+        List<Acl> readOnly = List.of(new Acl(Permissions.READ, Id.ANYONE));
+        for (Map<String, String> settings : List.of(WITH_PLUGIN, WITHOUT_PLUGIN)) {
+            try (Fixture fixture = new Fixture(settings)) {
+                BlockingClient znodes = fixture.znodes;
+                fixture.createDirectory("/flat", 450, 0);
+                // An unreadable child prevents a list with stats.
+                znodes.create("/flat/unreadable", null, PERSISTENT, UNREADABLE, 0);
+                SubtreeWalk walk = SubtreeWalk.over(fixture.client, "/flat", SubtreeWalk.Content.DATA_AND_ACL);
+                walk.next();
+                walk.next();
+                Client.await(fixture.client.setAccessList(child("/flat", 400), readOnly, -1));
+                znodes.delete(child("/flat", 401), -1);
+                znodes.create(child("/flat", 401), null, PERSISTENT, readOnly, 0);
+                znodes.delete(child("/flat", 402), -1);
+                znodes.create(child("/flat", 403) + "/new", null, PERSISTENT);
+                Map<String, SubtreeWalk.Node> nodes = new TreeMap<>();
+                walk.forEachRemaining(node -> nodes.put(node.path(), node));
+                assertEquals(
+                        List.of(child("/flat", 400), child("/flat", 401)),
+                        nodes.values().stream()
+                                .filter(node -> node.acl().equals(readOnly))
+                                .map(SubtreeWalk.Node::path)
+                                .toList());
+                assertFalse(nodes.containsKey(child("/flat", 402)));
+                assertTrue(nodes.containsKey(child("/flat", 403) + "/new"));
+                assertEquals(
+                        List.of("/flat/unreadable"),
+                        nodes.values().stream()
+                                .filter(node -> node.error() != null)
+                                .map(SubtreeWalk.Node::path)
+                                .toList());
+            }
+        }
+    }
+
+    @Test
+    void recursiveAclChangesAreSentInBatches() throws IOException {
+        try (Fixture fixture = new Fixture(WITH_PLUGIN)) {
+            fixture.createDirectory("/flat", 250, 0);
+            int refills = fixture.refills(step -> {
+                fixture.onOutput = text -> {
+                    if (text.startsWith("cZxid")) {
+                        step.run();
+                    }
+                };
+                assertTrue(fixture.run("setAcl -s -R /flat world:anyone:ra").startsWith("0 "));
+            });
+            assertBatched(refills, "setAcl -R");
+            assertEquals(251, changedAcls(fixture, "/flat"));
+        }
+    }
+
+    @Test
+    void recursiveAclChangeStopsAfterTheBatchThatFails() throws IOException {
+        try (Fixture fixture = new Fixture(WITH_PLUGIN)) {
+            fixture.createDirectory("/flat", 250, 0);
+            fixture.run("setAcl " + child("/flat", 5) + " world:anyone:r");
+            assertEquals(
+                    "1 Insufficient permission : " + child("/flat", 5),
+                    fixture.run("setAcl -R /flat world:anyone:ra").strip());
+            assertEquals(1 + 200, changedAcls(fixture, "/flat"));
+
+            fixture.run("setAcl /wide world:anyone:r");
+            assertEquals(
+                    "1 Insufficient permission : /wide",
+                    fixture.run("setAcl -R /wide world:anyone:ra").strip());
+            assertEquals(1, changedAcls(fixture, "/wide"));
+
+            assertEquals(
+                    "1 Insufficient permission : /partly/leaf",
+                    fixture.run("setAcl -R /partly world:anyone:ra").strip());
+        }
+    }
+
+    /** Expects the top and two batches of children. The limit leaves room for the client's pings. */
+    private static void assertBatched(int refills, String what) {
+        assertTrue(refills >= 3 && refills < 15, what + ": " + refills);
+    }
+
+    private static int changedAcls(Fixture fixture, String top) {
+        int changed = 0;
+        for (SubtreeWalk walk = SubtreeWalk.over(fixture.client, top, SubtreeWalk.Content.NONE); walk.hasNext(); ) {
+            Stat stat = walk.next().stat();
+            changed += stat != null && stat.aversion() > 0 ? 1 : 0;
+        }
+        return changed;
+    }
+
+    private static String child(String parent, int index) {
+        return "%s/n%06d".formatted(parent, index);
     }
 
     @Test
