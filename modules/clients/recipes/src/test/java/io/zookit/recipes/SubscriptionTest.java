@@ -1,6 +1,7 @@
 package io.zookit.recipes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.client.Client;
@@ -78,8 +79,14 @@ class SubscriptionTest {
         WatchEvent change = new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/value", 1);
         client.direct().later(() -> watch.join().accept(change));
         client.direct().later(() -> watch.join().accept(change));
+        CompletableFuture<Boolean> isOvertaken = new CompletableFuture<>();
+        client.direct().later(() -> isOvertaken.complete(!reads.hasNext()));
         client.direct().later(() -> slow.complete(2));
-        assertEquals(List.of(1, 2, 3), List.of(values.take(), values.take(), values.take()));
+        assertFalse(isOvertaken.get());
+        assertEquals(1, values.take());
+        // The value 2 is skipped if the listener's first call has not ended yet.
+        int next = values.take();
+        assertEquals(3, next == 2 ? values.take() : next);
         subscription.close();
     }
 
