@@ -61,6 +61,8 @@ class SubscriptionTest {
 
     @Test
     void aSlowReadIsNotOvertakenByTheNext() throws Exception {
+        // Without a connection, the subscription would cover both changes with one later read.
+        Client.await(client.sync("/"));
         CompletableFuture<Integer> slow = new CompletableFuture<>();
         Iterator<CompletableFuture<Integer>> reads = List.of(
                         CompletableFuture.completedFuture(1), slow, CompletableFuture.completedFuture(3))
