@@ -18,7 +18,7 @@ final class VoteRouter {
     private final Election election;
     private final Roles roles;
 
-    /** The last vote of each voter whose standalone runs the storage has yet to compare with the log. */
+    /** The last vote of each member whose standalone runs the storage has yet to compare with the log. */
     private final Map<Long, ReceivedVote> deferred = new TreeMap<>();
 
     VoteRouter(LocalStorage storage, MembershipTracker members, Election election, Roles roles) {
@@ -29,7 +29,7 @@ final class VoteRouter {
     }
 
     void received(long serverId, ReceivedVote vote) {
-        if (members.isVoter(serverId) && !election.forks().prepareComparison(vote)) {
+        if (election.peers().keepsVote(serverId, vote) && !election.forks().prepareComparison(vote)) {
             deferred.put(serverId, vote);
         } else {
             deferred.remove(serverId);

@@ -133,6 +133,15 @@ class ForkMarkTest {
         reading.assertEffect("read 1/6", "vote to 3: LOOKING 3 1/9");
     }
 
+    @Test
+    void aVoterReportsThatItLacksTheRunOfAnObserver() {
+        NodeHistory voter = new NodeHistory("server 1 of 1 2 3 +4 log 1/9 accepted 1 current 1").then("start", "up 4");
+        String vote = "vote 4 LOOKING - - round 1 epoch - branches %x:1/6-1/9"
+                .formatted(Branches.idOf(StandardCharsets.UTF_8.encode("standalone")));
+        assertEquals(List.of("read 1/6"), voter.effectsOf(vote));
+        voter.then(vote).assertEffect("read 1/6 ensemble", "vote to 4: LOOKING 1 1/9 round 1 epoch 1 lacks-run");
+    }
+
     private static NodeHistory electedAfterARun(String options, String voteEnd) {
         return new NodeHistory("server 3 of 1 2 3 log 1/9 accepted 1 current 1 branches a:1/6-1/9 forked STANDALONE "
                         + options)

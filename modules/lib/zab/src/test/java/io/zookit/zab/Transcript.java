@@ -463,7 +463,8 @@ final class Transcript implements ZabEffects, StorageEffects {
         effects.add("vote to " + serverId + ": " + vote.state() + " " + name(vote.leader()) + " " + text(vote.zxid())
                 + " round " + vote.round() + " epoch " + name(vote.peerEpoch()) + config(vote.config())
                 + (text.contains(NEEDS_ABSTAINERS) ? " needs-abstainers" : "")
-                + (text.contains(HAS_RUN) ? " has-run" : ""));
+                + (text.contains(HAS_RUN) ? " has-run" : "")
+                + (text.contains("#lacksRun\n") ? " lacks-run" : ""));
     }
 
     @Override

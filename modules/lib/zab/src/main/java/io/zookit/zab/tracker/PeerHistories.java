@@ -33,7 +33,7 @@ public final class PeerHistories {
     /** The current epoch of the history for which each voter last voted. */
     private final Map<Long, Long> votedEpochs = new TreeMap<>();
 
-    /** The last notification of each voter. */
+    /** The last notification of each server for which {@link #keepsVote} holds. */
     private final Map<Long, ReceivedVote> lastVotes = new TreeMap<>();
 
     /** The membership version that each voter reported while it had no data. Its later votes omit that version. */
@@ -50,7 +50,7 @@ public final class PeerHistories {
             // A damaged server reports its accepted epoch, without a zxid.
             votedEpochs.put(serverId, vote.hasTransactions() ? vote.peerEpoch() : 0);
         }
-        if (members.isVoter(serverId)) {
+        if (keepsVote(serverId, vote)) {
             lastVotes.put(serverId, vote);
         } else {
             lastVotes.remove(serverId);
@@ -73,6 +73,13 @@ public final class PeerHistories {
         } else if (earlier != null) {
             reports.put(serverId, new Report(earlier.origin(), null, 0));
         }
+    }
+
+    /** Returns whether a notification is from a voter, or from an observer whose standalone runs only a voter can compare. */
+    public boolean keepsVote(long serverId, ReceivedVote vote) {
+        return members.isVoter(serverId)
+                || (members.active().isObserver(serverId)
+                        && !vote.text().branches().all().isEmpty());
     }
 
     /** Returns whether every quorum includes a voter that has no data, and has this membership version. */
