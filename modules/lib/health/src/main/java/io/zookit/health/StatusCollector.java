@@ -276,10 +276,14 @@ public final class StatusCollector {
             Endpoint address = Objects.requireNonNull(seen.address());
             Predicate<Endpoint> onHost = other -> Objects.equals(hosts.get(other.host()), hosts.get(address.host()));
             List<ServerLine> candidates = missing(members, all).stream()
-                    .filter(member -> addresses(member).findAny().isEmpty()
-                            ? onHost.test(member.quorumAddress())
-                            : addresses(member).anyMatch(known -> known.port() == address.port() && onHost.test(known)))
+                    .filter(member ->
+                            addresses(member).anyMatch(known -> known.port() == address.port() && onHost.test(known)))
                     .toList();
+            if (candidates.isEmpty()) {
+                candidates = missing(members, all).stream()
+                        .filter(member -> addresses(member).findAny().isEmpty() && onHost.test(member.quorumAddress()))
+                        .toList();
+            }
             if (candidates.size() == 1) {
                 all.set(all.indexOf(seen), seen.withId(candidates.get(0).id()));
             }

@@ -378,6 +378,17 @@ class StatusCollectorTest {
     }
 
     @Test
+    void aKnownAddressIsAssignedAlthoughAnotherMemberHasTheSameHost() throws InterruptedException {
+        String lines = "server.1=zk1:2888:3888\nserver.2=zk1:2889:3889;2182\nserver.3=zk1:2890:3890";
+        addZookit("zk1:2181", leaderless(1).config(lines));
+        assertProblems(
+                collect("zk1:2181,zk1:2182"),
+                "Server 1 is running but has no leader.",
+                "Server 2 is down (connection refused).",
+                "Server 3 is down (connection refused).");
+    }
+
+    @Test
     void theEnsembleIsRememberedWhenTheGivenAddressFails() throws InterruptedException {
         addHealthyEnsemble();
         collect("zk1");
