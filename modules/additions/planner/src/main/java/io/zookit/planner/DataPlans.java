@@ -69,7 +69,10 @@ record DataPlans(RunningMembers members) {
         if (target == null) {
             // The leader withholds the membership, which an emptied server no longer stores.
             boolean needsLines = !canResync && members.reconfigEnabled(leader);
-            return plan.on(needsLines ? joining : List.of(), RemedyAction.ALIGN_SETTINGS)
+            List<Long> withoutLines = joining.stream()
+                    .filter(id -> needsLines || members.standalone().contains(id))
+                    .toList();
+            return plan.on(withoutLines, RemedyAction.ALIGN_SETTINGS)
                     .on(joining, START)
                     .build();
         }

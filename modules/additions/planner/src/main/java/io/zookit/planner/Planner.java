@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Selects the remedies that can work in an observed state, and puts the one that loses the fewest writes first. It does no I/O. */
@@ -422,11 +423,7 @@ public final class Planner {
                                 && server.report().data().formerId() == null)) {
             return List.of(reconnectAll(reconnect, absent));
         }
-        long notRunning = status.members().stream()
-                .filter(server -> server.id() == null || absent.contains(server.id()))
-                .filter(server -> server.state() == MemberState.DOWN || server.state() == MemberState.UNREACHABLE)
-                .count();
-        if (notRunning < absent.size()) {
+        if (!areStopped(absent)) {
             return planFor(Remedy.QUERY_ALL, "Find out the state of all voters first.", absent, RemedyAction.QUERY);
         }
         if (!members.standalone().isEmpty() && members.standalone().containsAll(members.ids(Planner::hasConflict))) {
@@ -453,6 +450,16 @@ public final class Planner {
             plans.addAll(forData);
         }
         return plans;
+    }
+
+    /** Returns whether none of some voters runs. If the members withhold their addresses, a server that does not respond has no id. */
+    private boolean areStopped(List<Long> voters) {
+        Predicate<Member> isStopped =
+                server -> server.state() == MemberState.DOWN || server.state() == MemberState.UNREACHABLE;
+        List<Member> servers = status.members().stream()
+                .filter(server -> server.id() == null ? isStopped.test(server) : voters.contains(server.id()))
+                .toList();
+        return servers.size() >= voters.size() && servers.stream().allMatch(isStopped);
     }
 
     private static boolean isQuorum(EnsembleConfig config, Collection<Long> ids) {

@@ -234,6 +234,9 @@ class PlannerTest {
         waiting(1, NO_QUORUM);
         absent(MemberState.UNKNOWN, 2, 3);
         assertPlans("query 23");
+        // The address of a former member must not count in place of the running voter.
+        absent(MemberState.DOWN, 3, 9);
+        assertPlans("query 23");
     }
 
     @Test
@@ -367,6 +370,23 @@ class PlannerTest {
             assertEquals(0, status.faultTolerance());
             assertEquals(Remedy.RECONNECT_MEMBER, Planner.plans(status).get(0).remedy());
         }
+    }
+
+    @Test
+    void aMemberThatRunsStandaloneNeedsLinesThatTheLeaderWithholds() {
+        withheld = true;
+        lines = lines("1", "2", "3", "5", "6");
+        serving(1, 10, 1, 2, 3);
+        waiting(5, CONFLICT_WITH_LEADER);
+        network.reports.put(
+                "alone",
+                new MembResponse()
+                        .set("state", MemberState.SERVING)
+                        .set("role", Role.STANDALONE)
+                        .set("former_id", 6)
+                        .set("fork", Fork.STANDALONE)
+                        .build());
+        assertEquals(List.of(6L), step(0, RemedyAction.ALIGN_SETTINGS).servers());
     }
 
     @Test
