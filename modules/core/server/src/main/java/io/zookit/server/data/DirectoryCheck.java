@@ -69,8 +69,8 @@ final class DirectoryCheck {
                         found.marker().orElseThrow()
                                 + " was copied without the data of its server. Restore the whole dataDir and dataLogDir. To start without data, delete it.");
             case PLACEHOLDER_ONLY ->
-                throw refusal.apply(foldersOf(selected)
-                        + " has a snapshot without data, and no transaction log. Restore the files log.* too, or correct dataLogDir."
+                throw refusal.apply("the only snapshot in " + foldersOf(selected)
+                        + " has no data, and there is no transaction log. Restore the files log.* too, or correct dataLogDir."
                         + " To start without data, delete snapshot.0000000000000000.");
             case OTHER_STORAGE ->
                 throw refusal.apply(hiddenData(facts.hiddenStorage().orElseThrow()));
