@@ -11,6 +11,10 @@
     <version>1</version>
     <packaging>pom</packaging>
 
+    <properties>
+        <jars.directory>${project.basedir}/../target/apache/lib</jars.directory>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
@@ -68,9 +72,26 @@
                 <artifactId>maven-dependency-plugin</artifactId>
                 <version>3.11.0</version>
                 <configuration>
-                    <outputDirectory>${project.basedir}/../target/apache/lib</outputDirectory>
+                    <outputDirectory>${jars.directory}</outputDirectory>
                 </configuration>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- test-server.sh: the same libraries with Curator's TestingServer, in a directory of their own. -->
+        <profile>
+            <id>curator</id>
+            <properties>
+                <jars.directory>${project.basedir}/../target/curator/lib</jars.directory>
+            </properties>
+            <dependencies>
+                <dependency>
+                    <groupId>org.apache.curator</groupId>
+                    <artifactId>curator-test</artifactId>
+                    <version>5.9.0</version>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>
