@@ -391,6 +391,8 @@ start() {
       build_class_archive > /dev/null 2>&1 &
       trap '' CHLD
     fi
+    # The server stays in the caller's process group, which receives Ctrl-C. Bash ignores SIGINT for a background command, but not after exec.
+    trap '' INT
     exec nohup "${java_command[@]}" "$ZOOCFG"
   ) > "$output" 2>&1 < /dev/null &
   pid=$!
