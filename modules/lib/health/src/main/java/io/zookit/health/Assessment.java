@@ -192,8 +192,11 @@ final class Assessment {
     }
 
     private Member member(Observation server) {
-        boolean isOutsideMembership =
-                config != null && server.id() != null && !config.servers().containsKey(server.id());
+        // In a split brain, only a plan can add a server of the other side.
+        boolean isOutsideMembership = sides.isEmpty()
+                && config != null
+                && server.id() != null
+                && !config.servers().containsKey(server.id());
         String note = isVoter(server) ? ServerLineCheck.note(server, config) : null;
         return new Member(
                 server.id(),

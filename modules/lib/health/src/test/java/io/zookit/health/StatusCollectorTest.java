@@ -564,6 +564,7 @@ class StatusCollectorTest {
                     status,
                     "Server 1 leads the servers [1] in epoch 1005, at zk1:2181.",
                     "Server 2 leads the servers [2, 3] in epoch 5, at zk2:2181.");
+            status.members().forEach(member -> assertNull(member.detail(), servers));
         }
         network.unreachableHosts.add("zk3");
         assertFalse(collect("zk2").splitBrain());
