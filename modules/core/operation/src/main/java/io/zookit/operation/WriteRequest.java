@@ -59,7 +59,7 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         return true;
     }
 
-    /** Validates the request and returns its transaction, with {@link WriteOperation#prepare}. */
+    /** Validates the request and returns its transaction, with {@link WriteOperation#prepare}. See {@link SetDataOperation} for an example. */
     public Txn prepare(PrepareContext context) {
         byte[] raw = undecoded();
         if (raw != null && defersData(code(), raw)) {

@@ -119,6 +119,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>When a quorum has logged it, the consensus calls {@link #committed}. The next cycle applies it, and the learner responds.
  * </ol>
  *
+ * <p>Between these steps, the write is in the consensus plugin, which this module cannot link to. Every call to {@link #consensus} continues in
+ * {@code io.zookit.replication.EnsembleMember}.
+ *
  * <p>Each section of this class states its thread. The consensus calls from one thread at a time.
  */
 public final class MemberPipeline implements Replication, EnsembleReplica {

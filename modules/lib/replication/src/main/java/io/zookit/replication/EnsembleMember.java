@@ -56,7 +56,8 @@ import org.slf4j.LoggerFactory;
  *   <li>The runtime calls the other methods on the loop, which runs only after {@link #start}.
  * </ul>
  *
- * <p>{@link Driver} carries out the node's effects, except for those on the storage, which go to {@link StorageBridge}.
+ * <p>{@link ZabNode} lists the steps of a write. {@link Driver} carries out the node's effects, except for those on the storage, which go to {@link
+ * StorageBridge}. The replica is {@code io.zookit.node.MemberPipeline}.
  */
 public final class EnsembleMember implements EnsembleConsensus {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);

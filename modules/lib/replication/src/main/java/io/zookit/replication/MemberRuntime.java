@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The event loop, the connections and the configuration files of an {@link EnsembleMember}. The plugin implements them with threads and
- * sockets, and the simulator derives them from a seed.
+ * The event loop, the connections and the configuration files of an {@link EnsembleMember}. In the plugin, {@code
+ * io.zookit.consensus.zab.SocketRuntime} implements them with threads and sockets. The simulator derives them from a seed.
  */
 public interface MemberRuntime {
     MemberLinks links();

@@ -42,6 +42,15 @@ import org.jspecify.annotations.Nullable;
  * are method calls, and their effects are passed to {@link ZabEffects} before the call returns. The caller (the driver)
  * supplies the time through {@link #tick}.
  *
+ * <p>A write at a follower takes these steps:
+ *
+ * <ol>
+ *   <li>{@link LearnerRole#request} sends it to the leader, where {@link Leading#received} delivers it to the replica.
+ *   <li>The replica calls {@link #propose}. {@link io.zookit.zab.leader.Broadcast#propose} appends the transaction, and sends it to the followers.
+ *   <li>On a follower, {@link LearnerRole#handle} appends it. After {@link #appended}, {@link LearnerRole#durableChanged} acknowledges it.
+ *   <li>{@link io.zookit.zab.leader.Broadcast#commitIfQuorum} sends the commit. On each member, {@link LocalStorage#commit} reports it to the replica.
+ * </ol>
+ *
  * <p>The central invariant: a message that promises durability (ACKEPOCH, the ACK of NEWLEADER, the ACK of a proposal)
  * is never sent before the storage has confirmed the write.
  *

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The actions (effects) that a {@code ZabNode} requests from its driver, the code that performs I/O for it. The node
- * calls these methods synchronously while it handles an event.
+ * calls these methods synchronously while it handles an event. A server's driver is in {@code io.zookit.replication.EnsembleMember}.
  *
  * <p>The driver must preserve the order of the effects on each peer connection (link). No order is required
  * between two links, or between a link and the storage ({@code StorageEffects}), because an effect that depends on the

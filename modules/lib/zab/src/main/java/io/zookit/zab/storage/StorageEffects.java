@@ -8,7 +8,7 @@ import io.zookit.wire.Unsynced;
 /**
  * The storage operations that a node requests from its driver, under the rules of {@code ZabEffects}. Together with
  * {@code ZabEffects.installSnapshot} and {@code ZabEffects.membershipChanged} they form one queue, and their completion
- * events must arrive in that order.
+ * events must arrive in that order. In a server, {@code io.zookit.replication.StorageBridge} executes them.
  */
 public interface StorageEffects {
     /**
