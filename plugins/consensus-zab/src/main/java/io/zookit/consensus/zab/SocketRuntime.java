@@ -8,9 +8,11 @@ import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.tls.ConnectionFailures;
+import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.driver.Phase;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -143,11 +145,11 @@ final class SocketRuntime implements MemberRuntime, EventLoop.Handler {
     public void endCycle() {
         member.endCycle();
         quorum.endCycle();
-        if (!preloaded && !member.mode().equals("looking")) {
+        if (!preloaded && member.node().phase() == Phase.BROADCAST) {
             long now = clock.monotonicMillis();
             preloadMillis = Math.min(preloadMillis, now + PRELOAD_DELAY_MILLIS);
             // zkArchive.sh records the classes of a leader that runs only briefly.
-            preloaded = now >= preloadMillis || member.mode().equals("leader");
+            preloaded = now >= preloadMillis || member.node().state() == PeerState.LEADING;
             if (preloaded) {
                 preloadClasses();
             }
