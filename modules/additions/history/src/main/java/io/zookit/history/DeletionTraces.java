@@ -4,10 +4,17 @@ import io.zookit.model.Txn;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.LoggedTxn;
 
-/** Finds the traces that deletes have left in the stats of a subtree, without holding the subtree in memory. */
+/**
+ * Finds the traces that deletes have left in the stats of a subtree, without holding the subtree in memory. A delete leaves two traces in the parent:
+ * it has fewer children than were ever created, and its pzxid is at least the zxid of the delete.
+ */
 final class DeletionTraces implements StateSink {
     private final Scope scope;
+
+    /** The number of znodes that were ever created below the root, minus those that exist. */
     private long missingChildren;
+
+    /** The highest pzxid below the root. */
     private long descendantsPzxid;
 
     /** The root of the subtree or, if that is missing, its nearest ancestor. */

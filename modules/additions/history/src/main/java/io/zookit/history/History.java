@@ -87,12 +87,18 @@ public final class History implements HistoryQueries {
     /** The position of a {@link #changes} query, from which it resumes after a purge. */
     private static final class Progress {
         private final Listener listener;
+
+        /** The zxid up to which the changes have been replayed, or -1 before the first. */
         private long doneZxid = -1;
 
         Progress(Listener listener) {
             this.listener = listener;
         }
 
+        /**
+         * Reports the changes in {@code (after, last]} that are not reported yet. Each span is replayed from one of its snapshots, and
+         * the transactions before the first wanted one only build the state.
+         */
         void replay(Timeline timeline, Scope scope, long after, long last, Supplier<SubtreeState> states) {
             List<Timeline.Span> spans = timeline.spans();
             for (int i = 0; i < spans.size() && spans.get(i).first() <= last; i++) {
@@ -107,18 +113,15 @@ public final class History implements HistoryQueries {
                 if (base == null) {
                     continue;
                 }
-                boolean adjacent = i > 0 && base.zxid() == span.first() && !timeline.hasGapBefore(i);
-                if (doneZxid >= 0 && base.zxid() > from && !adjacent) {
+                boolean continuesPreviousSpan = i > 0 && base.zxid() == span.first() && !timeline.hasGapBefore(i);
+                if (doneZxid >= 0 && base.zxid() > from && !continuesPreviousSpan) {
                     listener.gap(doneZxid, base.zxid());
                 }
                 timeline.log().replay(scope, base.zxid(), Math.min(last, span.last()), txn -> {
-                    boolean reported = txn.header().zxid() > from;
-                    base.sink()
-                            .apply(
-                                    txn,
-                                    txn.header().zxid() > base.exactZxid(),
-                                    reported ? listener::change : change -> {});
-                    doneZxid = Math.max(doneZxid, txn.header().zxid());
+                    long zxid = txn.header().zxid();
+                    boolean stateIsExact = zxid > base.exactZxid();
+                    base.sink().apply(txn, stateIsExact, zxid > from ? listener::change : _ -> {});
+                    doneZxid = Math.max(doneZxid, zxid);
                 });
                 doneZxid = span.last();
             }

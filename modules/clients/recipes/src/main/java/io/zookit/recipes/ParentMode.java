@@ -12,12 +12,13 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a parent with an explicit ACL may be a container. The server removes an empty container, and a participant without an ACL then
- * creates it again with the ACL of the znode above it. That must not admit anyone else.
+ * creates it again with the ACL of the znode above it. The parent is therefore a container only if that inherited ACL grants nothing that the
+ * explicit one does not. Otherwise it is persistent, and keeps its ACL.
  */
 final class ParentMode {
     private ParentMode() {}
 
-    /** Returns the mode for a new child of a znode. */
+    /** Returns the mode for a new child of a znode, if that child gets the {@code chosen} ACL. */
     static CreateMode below(String path, List<Acl> chosen, Client client, Requests requests) {
         try {
             List<Acl> inherited = requests.retry(() -> client.accessList(path)).entries();

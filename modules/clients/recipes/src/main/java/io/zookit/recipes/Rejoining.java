@@ -52,6 +52,7 @@ final class Rejoining implements Consumer<WatchEvent> {
         }
     }
 
+    /** Returns whether the znode exists, and is therefore watched. After a join, the next attempt sets that watch. */
     private boolean attempt() {
         Group.Entry before = entry.get();
         Optional<Data> found = Requests.waiting(client, Deadline.NO_LIMIT).ifExists(() -> client.get(path, this));

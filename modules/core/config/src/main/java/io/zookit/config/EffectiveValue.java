@@ -112,12 +112,8 @@ record EffectiveValue(String text, Optional<Problem> problem) {
     private static OptionalLong hoursRoundedUp(String text) {
         boolean negative = text.startsWith("-");
         return DurationText.millis(negative ? text.substring(1) : text).stream()
-                .mapToLong(millis -> ceilDiv(negative ? -millis : millis, TimeUnit.HOURS.toMillis(1)))
+                .mapToLong(millis -> Math.ceilDiv(negative ? -millis : millis, TimeUnit.HOURS.toMillis(1)))
                 .findFirst();
-    }
-
-    private static long ceilDiv(long dividend, long divisor) {
-        return -Math.floorDiv(-dividend, divisor);
     }
 
     private static EffectiveValue ofDefault(Key key, ConfigEntry entry, String expected) {

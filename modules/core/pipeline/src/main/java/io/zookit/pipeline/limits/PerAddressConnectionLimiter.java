@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class PerAddressConnectionLimiter {
     /** The limit for closing connections per address, unless the limit for open connections is higher. */
-    private static final int ENDING_MAX = 256;
+    private static final int CLOSING_MAX = 256;
 
     private final ConcurrentHashMap<InetAddress, Count> counts = new ConcurrentHashMap<>();
     private volatile int max;
@@ -35,43 +35,44 @@ public final class PerAddressConnectionLimiter {
      * The connection counts of one address.
      *
      * @param open the connections that are being served
-     * @param ending the connections that the server has closed but the client has not
+     * @param closing the connections that the server has closed but the client has not
      */
-    private record Count(int open, int ending) {
+    private record Count(int open, int closing) {
         static final Count NONE = new Count(0, 0);
 
-        Count plus(int opened, int ended) {
-            return new Count(open + opened, ending + ended);
+        Count plus(int openDelta, int closingDelta) {
+            return new Count(open + openDelta, closing + closingDelta);
         }
     }
 
     /** Counts a new connection if it is within the limits, and returns whether it is. */
     public boolean tryAcquire(InetAddress address) {
         Count now = counts.merge(address, new Count(1, 0), (before, one) -> before.plus(1, 0));
-        boolean fits = max == 0 || (now.open <= max && now.ending <= Math.max(max, ENDING_MAX));
+        boolean fits = max == 0 || (now.open <= max && now.closing <= Math.max(max, CLOSING_MAX));
         if (!fits) {
-            gone(address, false);
+            release(address);
         }
         return fits;
     }
 
-    /** Records that the server has closed a connection. */
-    public void ended(InetAddress address) {
+    /** Stops counting an open connection, which was refused or now counts for another address. */
+    public void release(InetAddress address) {
+        change(address, -1, 0);
+    }
+
+    /** Counts an open connection as closing. */
+    public void closing(InetAddress address) {
         change(address, -1, 1);
     }
 
-    /**
-     * Records that a connection is fully closed.
-     *
-     * @param ended whether the server had closed it earlier
-     */
-    public void gone(InetAddress address, boolean ended) {
-        change(address, ended ? 0 : -1, ended ? -1 : 0);
+    /** Stops counting a closing connection, because both sides have closed it. */
+    public void closed(InetAddress address) {
+        change(address, 0, -1);
     }
 
-    private void change(InetAddress address, int opened, int ended) {
+    private void change(InetAddress address, int openDelta, int closingDelta) {
         counts.computeIfPresent(address, (_, count) -> {
-            Count now = count.plus(opened, ended);
+            Count now = count.plus(openDelta, closingDelta);
             return now.equals(Count.NONE) ? null : now;
         });
     }

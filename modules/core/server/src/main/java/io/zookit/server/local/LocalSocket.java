@@ -94,8 +94,10 @@ public record LocalSocket(Path file) {
             while ((length = response.readInt()) >= 0) {
                 output.accept(response.readNBytes(length));
             }
-            if (~length > 0) {
-                throw new IOException(new String(response.readNBytes(~length), StandardCharsets.UTF_8));
+            // The last part has the complement of its length. It is the reason for a failure, or else empty.
+            int reasonBytes = ~length;
+            if (reasonBytes > 0) {
+                throw new IOException(new String(response.readNBytes(reasonBytes), StandardCharsets.UTF_8));
             }
         } catch (EOFException incomplete) {
             throw new IOException("it has stopped", incomplete);

@@ -45,10 +45,6 @@ public final class SessionCommand {
         @Parameters(paramLabel = "ID", description = "The session id, in hexadecimal or decimal.")
         private String sessionIdText = "";
 
-        final EnsembleAccess ensemble() {
-            return access();
-        }
-
         final List<Long> ids() {
             try {
                 return SessionId.candidates(sessionIdText);
@@ -63,7 +59,7 @@ public final class SessionCommand {
         @Override
         public Integer call() throws InterruptedException {
             List<Long> ids = ids();
-            try (QuerySession session = QuerySession.open(ensemble())) {
+            try (QuerySession session = QuerySession.open(access())) {
                 return print(new SessionQueries(session).show(ids), QueryText::session);
             }
         }
@@ -93,7 +89,7 @@ public final class SessionCommand {
         @Override
         public Integer call() throws InterruptedException {
             List<Long> ids = ids();
-            EnsembleAccess ensemble = ensemble();
+            EnsembleAccess ensemble = access();
             Fields target;
             try (QuerySession session = QuerySession.open(ensemble)) {
                 target = new SessionQueries(session).show(ids);

@@ -123,7 +123,7 @@ public final class AcceptStage implements ConnectionHandler {
         Limit exceeded = counted || mayBeProxy(connection.peer()) ? countConnection() : Limit.CONNECTIONS_PER_ADDRESS;
         if (exceeded != null) {
             if (counted) {
-                perAddress.gone(address, false);
+                perAddress.release(address);
             }
             limits.exceeded(
                     exceeded,
@@ -283,7 +283,7 @@ public final class AcceptStage implements ConnectionHandler {
             memory.closeConnection();
             memory.chargeTransport(client.memory(), 0);
             memory.chargeInput(client.memory(), 0);
-            placed.gone();
+            placed.closed();
             closeListener.run();
             // In this order, a role change finds the connection in at least one of the two.
             closedConnections.add(client);

@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps a connection so that it is released from the connection limits exactly once, whichever side closes it. */
+/**
+ * Wraps a connection so that it is released from the connection limits exactly once, whichever side closes it. It counts as open until either side
+ * closes it, and then as closing until the transport reports that it is {@linkplain #closed closed}.
+ */
 final class CountedConnection implements Connection {
     private final Connection transport;
     private final PerAddressConnectionLimiter perAddress;
@@ -17,7 +20,7 @@ final class CountedConnection implements Connection {
 
     // Guarded by this.
     private @Nullable InetAddress counted;
-    private boolean ended;
+    private boolean closing;
 
     /**
      * Wraps a connection that is included in {@code total}.
@@ -40,11 +43,11 @@ final class CountedConnection implements Connection {
         if (address.equals(counted)) {
             return true;
         }
-        if (ended || !perAddress.tryAcquire(address)) {
+        if (closing || !perAddress.tryAcquire(address)) {
             return false;
         }
         if (counted != null) {
-            perAddress.gone(counted, false);
+            perAddress.release(counted);
         }
         counted = address;
         return true;
@@ -56,19 +59,19 @@ final class CountedConnection implements Connection {
     }
 
     /** Records that the connection is fully closed. */
-    synchronized void gone() {
-        end();
+    synchronized void closed() {
+        beginClosing();
         if (counted != null) {
-            perAddress.gone(counted, true);
+            perAddress.closed(counted);
         }
     }
 
-    private synchronized void end() {
-        if (!ended) {
-            ended = true;
+    private synchronized void beginClosing() {
+        if (!closing) {
+            closing = true;
             total.decrementAndGet();
             if (counted != null) {
-                perAddress.ended(counted);
+                perAddress.closing(counted);
             }
         }
     }
@@ -106,7 +109,7 @@ final class CountedConnection implements Connection {
 
     @Override
     public void close() {
-        end();
+        beginClosing();
         transport.close();
     }
 
