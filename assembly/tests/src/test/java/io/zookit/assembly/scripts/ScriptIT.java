@@ -83,6 +83,27 @@ class ScriptIT {
         assertRun(1, "Error contacting service. It is probably not running.", "status", configuration);
     }
 
+    /** Ctrl-C in the calling program, such as {@code roll}, also reaches the servers that it has started. */
+    @Test
+    void aDaemonIgnoresInterrupts() throws Exception {
+        // A test that runs in the background inherits an ignored SIGINT.
+        List<String> command = List.of(
+                "env",
+                "--default-signal=INT",
+                distribution.script().toString(),
+                "start",
+                configure(directory).toString());
+        Map<String, String> environment = Map.of("ZOO_LOG_DIR", directory + "/logs");
+        try (Running start = Running.start(directory, environment, command)) {
+            assertEquals(0, start.exitCode(), start::text);
+        }
+        awaitAnswer();
+        // The second bit of the mask is SIGINT.
+        String status = Files.readString(Path.of("/proc/" + pid() + "/status"));
+        assertTrue(status.lines().anyMatch(line -> line.matches("SigIgn:.*[2367abef]")), status);
+        assertRun(0, "STOPPED", "stop", directory.resolve("zoo.cfg").toString());
+    }
+
     @Test
     void staleOrForeignPidFileDoesNotBlockStartup() throws Exception {
         String configuration = configure(directory).toString();
