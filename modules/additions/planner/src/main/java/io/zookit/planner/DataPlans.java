@@ -117,7 +117,7 @@ record DataPlans(RunningMembers members) {
                 && absentVoters(id).isEmpty()
                 && members.ids().stream().noneMatch(other -> needsLinesOf(other, id));
         if (!canBeElected) {
-            return force(new PlanBuilder(Remedy.FORCE_MEMBER, summary), id);
+            return withRestoreNote(force(new PlanBuilder(Remedy.FORCE_MEMBER, summary), id));
         }
         PlanBuilder plan = new PlanBuilder(Remedy.EMPTY_OTHERS, summary)
                 .keeping(List.of(id))
@@ -150,16 +150,11 @@ record DataPlans(RunningMembers members) {
                 .filter(id -> !members.isDamaged(id)
                         && members.get(id).report().data().loggedZxid() == null)
                 .toList();
-        List<Long> corrupt = members.ids(server -> server.report().data().integrity() == Integrity.DAMAGED);
         List<Plan> plans = new ArrayList<>();
         for (long id : histories) {
             String summary =
                     "If no majority with intact data can start, continue with " + members.describeData(id) + ".";
-            Plan plan = force(new PlanBuilder(Remedy.FORCE_NEWEST, summary), id);
-            if (!corrupt.isEmpty()) {
-                plan = plan.withNote("Only if the files of " + Plan.names(corrupt) + " are a restored copy of a running"
-                        + " server, accept them instead with zkTool.sh salvage --restored CONFIG.");
-            }
+            Plan plan = withRestoreNote(force(new PlanBuilder(Remedy.FORCE_NEWEST, summary), id));
             if (!unsure.isEmpty()) {
                 plan = plan.withUnknown(
                         "It is not known whether " + Plan.names(unsure) + " logged later writes."
@@ -168,6 +163,15 @@ record DataPlans(RunningMembers members) {
             plans.add(plan);
         }
         return Planner.alternativeHistories(plans);
+    }
+
+    /** A restored copy of a running server is reported as corrupt, and needs no forced quorum. */
+    private Plan withRestoreNote(Plan plan) {
+        List<Long> corrupt = members.ids(server -> server.report().data().integrity() == Integrity.DAMAGED);
+        return corrupt.isEmpty()
+                ? plan
+                : plan.withNote("Only if the files of " + Plan.names(corrupt) + " are a restored copy of a running"
+                        + " server, accept them instead with zkTool.sh salvage --restored CONFIG.");
     }
 
     /**

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -227,9 +228,7 @@ class RestoreSweepTest {
             if (target == Target.ONE_BESIDE_EMPTY && procedure.othersStartFirst()) {
                 server.awaitStatus("was elected without data");
             }
-            assertTrue(ToolRun.of("status", "--server", server.connectString())
-                    .output()
-                    .contains(COMMAND));
+            awaitCommandInPlan(ensemble);
             assertEquals(List.of(), server.setAside());
         }
         waiting.forEach(RestoreSweepTest::acceptRestoredData);
@@ -241,5 +240,12 @@ class RestoreSweepTest {
         }
         serving.forEach(server -> assertTrue(Znodes.countOn(server) >= expected));
         assertFalse(members.stream().anyMatch(Server::hasFailed));
+    }
+
+    /** During an election, the plan is to wait. */
+    private static void awaitCommandInPlan(Ensemble ensemble) {
+        Supplier<String> status =
+                () -> ToolRun.of("status", "--server", ensemble.addresses()).output();
+        assertDoesNotThrow(() -> Server.await(COMMAND, () -> status.get().contains(COMMAND)), status);
     }
 }
