@@ -15,6 +15,11 @@ import java.util.function.Supplier;
 /**
  * The log of whichever storage is active. Reports epoch changes and truncations to the {@link PositionRecorder}. The methods
  * that write are synchronized, so that other threads can {@linkplain #leaveCurrentFile leave the current file}.
+ *
+ * <p>This class also records when a standalone server continues the data of a former ensemble member. The ensemble may use the
+ * same zxids for other transactions, so zxids alone would not show that the two histories differ. Each <em>run</em> of the
+ * standalone server, from startup to shutdown, is therefore stored as a <em>branch</em> in {@link Branches} before its first
+ * transaction. Before the run's first client write, a {@link Fork} marker is stored too, so that no leader discards that write.
  */
 final class TrackedLog implements TransactionLog {
     private static final long NOTHING_APPENDED = -1;
@@ -25,8 +30,8 @@ final class TrackedLog implements TransactionLog {
     private volatile long baseZxid;
     /** Whether appends are checked for the first client write of a standalone run on a former member's data. */
     private boolean marksNextWrite;
-    /** Whether this run has been recorded in the stored branches. */
-    private boolean hasBranch;
+    /** Whether the current standalone run has been stored as a branch. */
+    private boolean runRecorded;
 
     TrackedLog(Supplier<ActiveData> data) {
         this.data = data;
@@ -66,19 +71,22 @@ final class TrackedLog implements TransactionLog {
         appendedZxid = zxid;
     }
 
-    /** See {@link DataRepair#runsStandalone}. */
+    /** Starts a standalone run; see {@link DataRepair#runsStandalone}. */
     synchronized void markNextWrite() {
         MemberRecordStore values = data.get().values().record();
-        hasBranch = false;
+        runRecorded = false;
         // Only the data of a former member can fork.
         marksNextWrite = values.wasMember();
     }
 
-    /** Records this run's first transaction, and its first write. */
+    /**
+     * Stores the branch at the run's first transaction. At the run's first client write, stores the fork marker, records that the
+     * branch has writes, and stops checking appends.
+     */
     private void markFork(long zxid, ByteBuffer record) {
         MemberRecordStore values = data.get().values().record();
         boolean isWrite = ClientWrites.isWrite(record);
-        if (hasBranch && !isWrite) {
+        if (runRecorded && !isWrite) {
             return;
         }
         marksNextWrite = !isWrite;
@@ -86,8 +94,8 @@ final class TrackedLog implements TransactionLog {
             values.saveFork(Fork.STANDALONE, zxid);
         }
         Branches stored = values.branches();
-        Branches branches = hasBranch ? stored.withWrite(zxid) : stored.withRun(zxid, record);
-        hasBranch = true;
+        Branches branches = runRecorded ? stored.withWrite(zxid) : stored.withRun(zxid, record);
+        runRecorded = true;
         values.saveBranches(branches);
     }
 
@@ -99,6 +107,8 @@ final class TrackedLog implements TransactionLog {
     @Override
     public synchronized void retire(long committedZxid, long snapshotZxid) {
         if (snapshotZxid == 0) {
+            // Data is unconfirmed if it was copied from one member and not yet compared with that of the others.
+            // The history is now empty, so no such data remains.
             data.get().position().unconfirmed(false);
         } else {
             data.get().position().copied();

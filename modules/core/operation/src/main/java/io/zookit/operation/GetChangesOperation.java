@@ -34,6 +34,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
 
     record ChangesSince(@Nullable String path, long zxid) implements RequestBody {}
 
+    /** Returns a placeholder, because {@link OpCode} has no constant for {@link ChangesRequest#NUMBER}, the code on the wire. */
     @Override
     public OpCode code() {
         return OpCode.NOTIFICATION;
@@ -52,13 +53,16 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         }
         RecentChanges changes = context.tree().recentChanges();
         Part part = new Part(path, context);
-        long upTo = request.zxid();
-        long knownAfter = changes.isForeign(upTo) ? ChangesRequest.UNKNOWN_HISTORY : changes.knownAfter();
-        if (upTo >= knownAfter) {
-            upTo = Math.min(changes.tell(upTo, part::take), context.tree().lastZxid());
+        long afterZxid = request.zxid();
+        long knownAfter = changes.isForeign(afterZxid) ? ChangesRequest.UNKNOWN_HISTORY : changes.knownAfter();
+        // If the changes cannot be replayed, the response covers nothing after the requested zxid.
+        long lastCoveredZxid = afterZxid;
+        if (afterZxid >= knownAfter) {
+            lastCoveredZxid =
+                    Math.min(changes.tell(afterZxid, part::take), context.tree().lastZxid());
         }
         response.writeLong(knownAfter);
-        response.writeLong(upTo);
+        response.writeLong(lastCoveredZxid);
         response.writeInt(part.matches.size());
         for (RecentChanges.Change change : part.matches) {
             response.writeInt(typeOf(change.kind()).code());

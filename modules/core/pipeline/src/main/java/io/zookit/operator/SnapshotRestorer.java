@@ -91,10 +91,13 @@ public final class SnapshotRestorer {
      * start of the restore, and the snapshot's size at the end of the restore.
      */
     private long snapshotBytesMax() {
-        long used = heap.usedBytes();
-        long available = used + memory.freeBytes();
-        long fits = Math.min(available - used, available / 2);
-        return Math.min(fits - used, heap.headroomBytes()) + used;
+        long liveBytes = heap.usedBytes();
+        long bytesForBothTrees = liveBytes + memory.freeBytes();
+        // The first term is the bound at the start of the restore, and the second term is the bound at its end.
+        long heapBoundBytes = Math.min(bytesForBothTrees - liveBytes, bytesForBothTrees / 2);
+        // Compare the growth of the data, because adding to the headroom overflows if there is no data limit.
+        long growthBytesMax = Math.min(heapBoundBytes - liveBytes, heap.headroomBytes());
+        return liveBytes + growthBytesMax;
     }
 
     private long replace(Consumer<SnapshotSink> content, SnapshotPermissions permissions) {

@@ -84,7 +84,11 @@ public abstract sealed class Znode implements PendingZnode permits PackedLeaf, Z
         return Math.max(0, dataLength());
     }
 
-    /** Returns the stat as clients see it. */
+    /**
+     * Returns the stat as clients see it. As in ZooKeeper, the stored cversion counts only the creations of children, whereas
+     * clients see creations plus deletions. The deletions are {@code cversion() - children}, so the sum is
+     * {@code 2 * cversion() - children}.
+     */
     public Stat stat() {
         int children = childCount();
         return new Stat(

@@ -5,8 +5,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What a member has done while a candidate decides on a move. The candidate replays from an earlier position, so this is discarded if the move
- * succeeds, and handled if it fails. Not thread-safe.
+ * Holds the frames and the connection close that arrive from a session's current member during a move. The <em>candidate</em> is
+ * the member that the relay has asked to take over the session. It replays from an earlier position, so this input is discarded if
+ * the move succeeds, and handled if the move fails. Not thread-safe.
  */
 final class DeferredInput {
     private static final int BYTES_MAX = 256 << 10;

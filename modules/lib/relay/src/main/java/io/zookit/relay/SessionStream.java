@@ -75,6 +75,8 @@ final class SessionStream {
             return Progress.NONE;
         }
         state.advance(zxid);
+        // A new member first responds to the replayed credentials, in order. restoredCredential() consumes the next
+        // such response, if one is due. In an auth response, the zxid field may hold a renewal key instead of a zxid.
         boolean isReplay = state.restoredCredential(zxid) || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME;
         if (isReplay) {
             if (error != 0) {
@@ -92,11 +94,14 @@ final class SessionStream {
             // A response with a body is a challenge, to which the relay cannot respond.
             return error == 0 && !Frames.hasResponseBody(frame) ? Progress.NONE : Progress.TOKEN_REJECTED;
         }
+        // A negative value in the zxid field of an auth response is a renewal key. It is equal for credentials that
+        // grant the same identities.
         boolean hasRenewalKey = request.authenticates() && zxid < 0;
         effects.sendToClient(hasRenewalKey && !passesRenewalKeys ? withoutZxid(frame) : frame);
         return request.is(OpCode.CLOSE_SESSION) && error == 0 ? Progress.SESSION_CLOSED : Progress.NONE;
     }
 
+    /** Returns a copy of a response with 0 in the zxid field, which follows the frame length and the xid. */
     private static byte[] withoutZxid(byte[] frame) {
         return ByteBuffer.wrap(frame.clone()).putLong(2 * Integer.BYTES, 0).array();
     }

@@ -12,12 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A short text with the name of the snapshot at zxid 0, which the flat layout has from its first log file until its first snapshot. ZooKeeper has
- * {@code snapshot.0} at that time, so backup jobs expect that {@code snapshot.*} matches a file. ZooKeeper and earlier releases exit
- * on it, instead of serving an empty tree if the log is missing.
+ * A short text file that has the name of the snapshot at zxid 0. In the flat layout, it exists from the first log file until the
+ * first snapshot. It has two purposes:
  *
- * <p>It is no snapshot, and {@link SnapshotFiles} does not list it, so nothing can take it for the start of a history. The data does not
- * depend on it, so failures are only logged.
+ * <ul>
+ *   <li>Backup jobs expect {@code snapshot.*} to match a file, because ZooKeeper has {@code snapshot.0} during that period.
+ *   <li>ZooKeeper and earlier Zookit releases exit when they read it. Without it, they would serve an empty tree if the log is missing.
+ * </ul>
+ *
+ * <p>The placeholder is not a snapshot, and {@link SnapshotFiles} does not list it, so it cannot be mistaken for the start of a
+ * history. The data does not depend on it, so failures are only logged.
  */
 record SnapshotPlaceholder(DiskCalls disk, Path directory) {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotPlaceholder.class);
@@ -25,13 +29,16 @@ record SnapshotPlaceholder(DiskCalls disk, Path directory) {
     private static final String CONTENT =
             "Zookit has not taken a snapshot yet. All data is in the files log.*\n" + SnapshotLayout.CLOSING_BYTES;
 
+    /** The zxid that makes {@link ZxidFiles} skip a file. */
+    private static final long NOT_LISTED = -1;
+
     /** Returns the files of the directory without the placeholder. A real snapshot with its name has at least one page. */
     ZxidFiles otherFiles() {
         return new ZxidFiles(
                 disk,
                 directory,
                 (prefix, name) ->
-                        name.equals(NAME) && length() <= CONTENT.length() ? -1 : FileNames.zxid(prefix, name));
+                        name.equals(NAME) && length() <= CONTENT.length() ? NOT_LISTED : FileNames.zxid(prefix, name));
     }
 
     /** Returns 0 if the file is missing. An unreadable one counts as a snapshot, whose reader reports the cause. */

@@ -346,7 +346,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         InboundBufferBudget budget = cycle.inboundBudget(outbound);
         // Pausing the socket takes two system calls. Most paused clients wait for a response and send nothing, so the
         // socket is paused only after bytes have arrived that cannot be delivered.
-        boolean mustPause = tls == null ? isPaused() && chargedBytes > 0 : isPaused() || tls.waits();
+        boolean mustPause = tls == null ? isPaused() && chargedBytes > 0 : isPaused() || tls.waitsForHandshakeTask();
         if (mustPause || chargedBytes == 0) {
             budget.leave(this);
             return !mustPause;

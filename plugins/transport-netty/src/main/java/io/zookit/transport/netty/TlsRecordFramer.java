@@ -368,7 +368,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     private void publishState(NettyConnection connection) {
         if (tlsState != null && records != null) {
             // Reading continues until more bytes arrive, so that a close is noticed.
-            tlsState.keeps(records.leftBytes(), busy && records.leftBytes() > 0);
+            tlsState.updateInbound(records.leftBytes(), busy && records.leftBytes() > 0);
             connection.tlsStateChanged();
         }
     }

@@ -26,16 +26,24 @@ final class TlsState {
     /** Absent during the handshake of an accepted connection. */
     private @Nullable SslHandler handler;
 
+    // ---- inbound state
+
+    /** The memory used by records that have arrived but are not yet decrypted. */
     private int keptBytes;
-    private boolean waits;
+
+    private boolean waitsForHandshakeTask;
+    private @Nullable Runnable deferredInput;
+
+    // ---- outbound state
+
+    /** The heap output that is being sent in parts, or {@code null} once its last part has been taken. */
     private @Nullable ImmutableRegion region;
+
     private @Nullable ChannelFuture lastWrite;
     private boolean writing;
 
     /** Whether the output starts with the length of a frame, as a session's does. The response to a four-letter command is text. */
     private boolean framed;
-
-    private @Nullable Runnable deferredInput;
 
     /** Starts to pass output to a handler. */
     void use(SslHandler handler) {
@@ -48,11 +56,11 @@ final class TlsState {
      * Updates the inbound state.
      *
      * @param keptBytes the memory used by records that have arrived but are not yet decrypted
-     * @param waits whether reading must wait for a handshake task
+     * @param waitsForHandshakeTask whether reading must wait for a handshake task
      */
-    void keeps(int keptBytes, boolean waits) {
+    void updateInbound(int keptBytes, boolean waitsForHandshakeTask) {
         this.keptBytes = keptBytes;
-        this.waits = waits;
+        this.waitsForHandshakeTask = waitsForHandshakeTask;
     }
 
     /** Sets a task that delivers further input, once the responses to the earlier input have been written. */
@@ -77,8 +85,8 @@ final class TlsState {
         return keptBytes;
     }
 
-    boolean waits() {
-        return waits;
+    boolean waitsForHandshakeTask() {
+        return waitsForHandshakeTask;
     }
 
     /**
@@ -147,6 +155,8 @@ final class TlsState {
         }
         boolean oneFrame = length >= Integer.BYTES && part.getInt(part.readerIndex()) == length - Integer.BYTES;
         boolean mayHoldSeveralFrames = framed && length > 1 && !oneFrame;
+        // If a region remains, its next part follows and makes the socket readable again. In client mode, the peer is
+        // a server, not kazoo. Neither case needs the extra record.
         if (mayHoldSeveralFrames
                 && region == null
                 && !Objects.requireNonNull(handler).engine().getUseClientMode()) {

@@ -17,8 +17,16 @@ import java.nio.ByteBuffer;
  * <p>A write waits in the transport's buffer until the leader's {@link LargeWriteArbiter} has granted the permit. In direct memory, its frame is
  * complete by then, so a slow sender delays nobody. A frame on the heap needs the permit to arrive. The permit only protects memory: if it expires, or the leader has no arbiter, writes are still correct.
  *
- * <p>A request holds the server id, the length of the write (0 to release the permit), and whether the write is in progress. The response
- * is the largest length for which the leader has memory, or 0 if the member must wait.
+ * <p>A member repeats the same request to acquire the permit and to renew it. The messages have these fields:
+ *
+ * <pre>
+ * request   long  serverId  the requesting member
+ *           int   length    the length of the write; 0 releases the permit or leaves the queue
+ *           byte  holds     1 if the member holds the permit and renews it, otherwise 0
+ * response  long  bytesMax  the largest length for which the leader has memory; 0 grants nothing
+ * </pre>
+ *
+ * <p>After a response of 0, a member that needs the permit must wait. The response to a release is always 0.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -139,11 +147,16 @@ public final class LargeWritePermit implements TimedTask {
         return channel.leaderAccepts(TYPE);
     }
 
-    private void send(boolean acquire) {
+    /**
+     * Sends a request to the leader, if the leader has an arbiter.
+     *
+     * @param needsPermit true to acquire the permit, or to renew it while this member holds it; false to release it
+     */
+    private void send(boolean needsPermit) {
         if (hasArbiter()) {
             ByteBuffer body = ByteBuffer.allocate(REQUEST_BYTES)
                     .putLong(serverId)
-                    .putInt(acquire ? queue.length() : 0)
+                    .putInt(needsPermit ? queue.length() : 0)
                     .put((byte) (phase == Phase.HOLDING ? 1 : 0));
             pendingRequests++;
             channel.request(new ChannelMessage(TYPE, body.array()), response -> onResponse(response.body()));

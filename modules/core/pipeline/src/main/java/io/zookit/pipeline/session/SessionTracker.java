@@ -124,9 +124,14 @@ public final class SessionTracker implements TimedTask {
     }
 
     /**
-     * Expires a revoked session after 63/64 of its timeout. No client can rely on its last lease by then, because that ends after 5/16 plus 2/3
-     * of the timeout, and Curator has not yet given up the session by itself. The ordinary expiry is rounded up to a tick, so Curator's
-     * next session would find the old znodes.
+     * Expires a revoked session after 63/64 of its timeout. That fraction lies between two bounds:
+     *
+     * <ul>
+     *   <li>The client may rely on the session for up to 47/48 of the timeout. A member may respond until its lease ends, after
+     *       5/16 of the timeout (see {@link Session}), and the client's read timeout adds 2/3 after the last response.
+     *   <li>After the whole timeout, Curator gives up the session by itself. The ordinary expiry is rounded up to a tick, so
+     *       Curator's next session would find the old ephemeral znodes.
+     * </ul>
      */
     public void expireAfterLease(Session<ClientConnection> session) {
         int longestMillis = Math.max(session.loggedTimeoutMillis(), session.timeoutMillis());

@@ -13,14 +13,24 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The files that each optional part of a distribution consists of. */
+/**
+ * The files that each optional part of a distribution consists of, as listed in {@code optional-parts.txt}. For example:
+ *
+ * <pre>
+ * -history  lib/zookit-history-*.jar
+ * </pre>
+ *
+ * <p>A row starts with the name of a part, including the hyphen, as a plugin list writes it to omit the part. One or more glob
+ * patterns follow, separated by whitespace and relative to the distribution's directory. A part may have several rows. Lines that
+ * do not start with a hyphen are ignored.
+ */
 final class OptionalParts {
     static final String FILE = "optional-parts.txt";
 
     private final Path home;
     private final List<Row> rows = new ArrayList<>();
 
-    /** A distribution that lacks the first pattern of a row lacks the part. */
+    /** One row of the table. If no file matches the row's first pattern, the distribution lacks the part. */
     private record Row(String part, List<String> patterns) {}
 
     /** Reads the table of a distribution. */
@@ -45,7 +55,11 @@ final class OptionalParts {
                 .toList();
     }
 
-    /** Checks that the distribution has what a list keeps. An installation may have been stripped of files that no program needs. */
+    /**
+     * Checks that a file matches the first pattern of each row, unless the plugin list omits that pattern. A missing file in
+     * {@code lib/} is an error. Any other missing file causes only a warning, because an installation may have been stripped of
+     * files that no program needs.
+     */
     void requireKept(PluginList list, Consumer<String> warnings) throws IOException {
         for (Row row : rows) {
             String first = row.patterns().get(0);
