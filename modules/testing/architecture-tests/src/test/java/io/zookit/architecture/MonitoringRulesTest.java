@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -32,6 +34,13 @@ class MonitoringRulesTest {
     /** The calls that register or report a metric. */
     private static final Pattern REPORTED = Pattern.compile(
             "(?:(?:metrics(?:\\(\\))?|measurements)\\s*\\.(?!get)\\w+|\\.measured|new NamespaceCounters)\\(\\s*\"(\\w+)\"");
+
+    /** The descriptions of the metrics that differ only in their operation, and the text of the row that they share. */
+    private static final Map<String, String> FAMILIES = Map.of(
+            "Completed \\w+ requests\\.",
+            "Completed requests of that type.",
+            "ClickHouse Keeper \\w+ operations received.*",
+            "ClickHouse Keeper operations of that type received, alone or as parts. A leader includes forwarded ones.");
 
     /** Matches label selectors, durations and label lists. */
     private static final Pattern NOT_METRIC_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
@@ -142,13 +151,25 @@ class MonitoringRulesTest {
         StringBuilder page = new StringBuilder(actual.substring(0, actual.indexOf(MARKER)) + MARKER);
         tables.forEach((heading, rows) -> {
             page.append("\n## " + heading + "\n\n| Metric | Meaning |\n| --- | --- |\n");
-            rows.forEach((name, meaning) -> page.append("| `" + name + "` | " + meaning + " |\n"));
+            Map<String, StringJoiner> namesByMeaning = new LinkedHashMap<>();
+            rows.forEach((name, meaning) -> namesByMeaning
+                    .computeIfAbsent(sharedMeaning(meaning), _ -> new StringJoiner(", "))
+                    .add("`" + name + "`"));
+            namesByMeaning.forEach((meaning, names) -> page.append("| " + names + " | " + meaning + " |\n"));
         });
         page.append(actual.substring(actual.indexOf("\n## JMX\n")));
         Files.writeString(Path.of("target/metrics.md"), page);
         assertTrue(
                 actual.contentEquals(page),
                 "The page is out of date. Run: cp modules/testing/architecture-tests/target/metrics.md docs/reference/metrics.md");
+    }
+
+    private static String sharedMeaning(String meaning) {
+        return FAMILIES.entrySet().stream()
+                .filter(family -> meaning.matches(family.getKey()))
+                .findFirst()
+                .map(Map.Entry::getValue)
+                .orElse(meaning);
     }
 
     @Test

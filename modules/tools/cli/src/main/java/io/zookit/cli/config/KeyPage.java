@@ -39,7 +39,13 @@ final class KeyPage {
 
     private final List<DeclaredSettings> plugins;
     private final Set<String> aliases = new HashSet<>();
-    private final Map<String, String> firstByDescription = new HashMap<>();
+
+    /** The keys of the client port's TLS, by their default and description. The other ports repeat them. */
+    private final Map<List<String>, String> tlsKeys = new HashMap<>();
+
+    /** The keys of the current table that repeat one of {@link #tlsKeys}, by their remarks. */
+    private final Map<String, List<String>> repeated = new LinkedHashMap<>();
+
     private final StringBuilder page = new StringBuilder(INTRODUCTION);
 
     private KeyPage(List<DeclaredSettings> plugins) {
@@ -82,8 +88,9 @@ final class KeyPage {
             addHead("Key");
         }
         for (Key key : used) {
-            addRow(code(key.name()), code(key.defaultValue()), description(key));
+            addKey(key.name(), key.defaultValue(), key.meaning(), unit(key), remarks(key));
         }
+        addRepeated();
     }
 
     private void addIgnored() {
@@ -91,24 +98,18 @@ final class KeyPage {
 
                 ## Appendix: ignored keys
 
-                These keys are accepted with any value, so that existing files keep working. The server logs a note for each one in the file.
+                These keys are accepted with any value, so that existing files keep working. For each one in the file, the server's log and
+                `zkTool.sh check-config` explain why it has no effect.
 
                 """);
-        addRow("Keys", "Ignored because");
+        addRow("Keys", "Topic");
         addRow("---", "---");
-        Map<String, List<Key>> byReason = new LinkedHashMap<>();
-        KeyCatalogue.groups().values().stream()
-                .flatMap(List::stream)
-                .filter(this::isIgnored)
-                .forEach(key -> {
-                    String reason = key.effect() == Effect.NONE ? key.reason() : "no installed plugin uses it";
-                    byReason.computeIfAbsent(reason, absent -> new ArrayList<>())
-                            .add(key);
-                });
-        byReason.forEach((reason, keys) -> {
-            // A reason for a single key may refer to its purpose.
-            String purpose = keys.size() == 1 ? ": " + keys.get(0).meaning() : "";
-            addRow(codes(keys.stream().map(Key::name).toList()) + purpose, reason);
+        KeyCatalogue.groups().forEach((title, keys) -> {
+            List<String> ignored =
+                    keys.stream().filter(this::isIgnored).map(Key::name).toList();
+            if (!ignored.isEmpty()) {
+                addRow(codes(ignored), title);
+            }
         });
     }
 
@@ -116,7 +117,7 @@ final class KeyPage {
         return (key.effect() == Effect.NONE || key.effect() == Effect.PLUGIN) && !aliases.contains(key.name());
     }
 
-    private String description(Key key) {
+    private static String remarks(Key key) {
         String refusal = key.effect() == Effect.REFUSED
                 ? " Any value but the default fails startup, because " + key.reason() + "."
                 : "";
@@ -124,13 +125,27 @@ final class KeyPage {
         String spelling = property.equals(key.name())
                 ? " No prefix."
                 : property.isEmpty() && !KeyCatalogue.isOwn(key.name()) ? " File only." : "";
-        return once(key.name(), key.meaning()) + unit(key) + refusal + (key.isOurs() ? " Zookit only." : "") + spelling;
+        return refusal + (key.isOurs() ? " Zookit only." : "") + spelling;
     }
 
-    /** Returns a description, or a reference to the first key that has it. Each TLS port has the same keys. */
-    private String once(String name, String description) {
-        String first = firstByDescription.putIfAbsent(description, name);
-        return first == null ? description : "Like " + code(first) + ".";
+    /** Adds the row of a key, or leaves the key to {@link #addRepeated}. */
+    private void addKey(String name, String defaultValue, String description, String unit, String remarks) {
+        String original = tlsKeys.get(List.of(defaultValue, description));
+        if (original != null && name.endsWith(original.substring("ssl".length()))) {
+            String shared = remarks.replace(original.substring("ssl.".length()) + "`", "*`");
+            repeated.computeIfAbsent(shared, _ -> new ArrayList<>()).add(name);
+            return;
+        }
+        if (name.startsWith("ssl.")) {
+            tlsKeys.putIfAbsent(List.of(defaultValue, description), name);
+        }
+        addRow(code(name), code(defaultValue), description + unit + remarks);
+    }
+
+    private void addRepeated() {
+        repeated.forEach((remarks, names) -> addRow(
+                codes(names), "", "Like the `ssl.*` keys with these endings, and with their defaults." + remarks));
+        repeated.clear();
     }
 
     private void addPlugins() {
@@ -151,11 +166,9 @@ final class KeyPage {
             for (Setting setting : own) {
                 String name = plugin.kind().word() + "." + plugin.id() + "." + setting.name();
                 String also = setting.aliases().isEmpty() ? "" : " Also set by " + codes(setting.aliases()) + ".";
-                addRow(
-                        code(name),
-                        code(Objects.requireNonNullElse(setting.defaultValue(), "")),
-                        once(name, setting.description()) + also);
+                addKey(name, Objects.requireNonNullElse(setting.defaultValue(), ""), setting.description(), "", also);
             }
+            addRepeated();
         }
         List<String> without = plugins.stream()
                 .filter(plugin -> plugin.settings().isEmpty())

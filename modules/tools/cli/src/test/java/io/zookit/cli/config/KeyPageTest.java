@@ -69,10 +69,28 @@ class KeyPageTest {
     }
 
     @Test
-    void ignoredKeysAreGroupedByReason() {
-        assertRow("| `leader.nodelay`, `follower.nodelay` | TCP_NODELAY is always set |");
-        assertTrue(PAGE.lines()
-                .anyMatch(row -> row.contains("`sslQuorum`") && row.endsWith("| no installed plugin uses it |")));
+    void keysWithoutAnEffectOrAPluginAreIgnored() {
+        String appendix = PAGE.substring(PAGE.indexOf("\n## Appendix: ignored keys\n"));
+        assertTrue(appendix.contains("`leader.nodelay`, `follower.nodelay`"), appendix);
+        assertTrue(appendix.contains("`sslQuorum`"), appendix);
+    }
+
+    @Test
+    void theTlsKeysOfAnotherPortShareARow() {
+        String page = KeyPage.markdown(List.of(new DeclaredSettings(
+                PluginKind.METRICS,
+                "push",
+                DeclaredSettings.resolve(List.of(
+                        Setting.standard("client.crl", "ssl.crl"),
+                        Setting.standard("client.ocsp", "ssl.ocsp"),
+                        Setting.standard("client.auth", "ssl.clientAuth"),
+                        new Setting("ssl.crl", "false", meaning("ssl.crl")),
+                        new Setting("ssl.ocsp", "false", meaning("ssl.ocsp")),
+                        new Setting("ssl.clientAuth", "none", meaning("ssl.clientAuth")))))));
+        assertTrue(
+                page.contains("\n| `metrics.push.ssl.crl`, `metrics.push.ssl.ocsp` | | Like the `ssl.*` keys"), page);
+        // Another default needs a row of its own.
+        assertTrue(page.contains("\n| `metrics.push.ssl.clientAuth` | `none` | "), page);
     }
 
     @Test
