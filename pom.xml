@@ -756,7 +756,7 @@
                 <module>modules/testing/differential</module>
             </modules>
         </profile>
-        <!-- The test tiers; see docs/internals/testing.md. "quick" is the default, and each later tier overrides the earlier ones. -->
+        <!-- The test tiers; see TESTING.md. "quick" is the default, and each later tier overrides the earlier ones. -->
         <profile>
             <id>quick</id>
             <activation>

@@ -379,7 +379,7 @@
                                     <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/*.service,deploy/*.sh"/>
                                 </copy>
                                 <!-- Pages of the source tree are not shipped, so a link to one becomes its path. -->
-                                <replaceregexp flags="g" encoding="UTF-8" match="\[([^\]]+)\]\((?:\.\./)*((?:modules|plugins|assembly|site)/[^)#]+|CONTRIBUTING\.md)[^)]*\)" replace="\1 (`\2` in the sources)">
+                                <replaceregexp flags="g" encoding="UTF-8" match="\[([^\]]+)\]\((?:\.\./)*((?:modules|plugins|assembly|site)/[^)#]+|(?:CONTRIBUTING|TESTING|RELEASING)\.md)[^)]*\)" replace="\1 (`\2` in the sources)">
                                     <fileset dir="${base.directory}" includes="*.md,docs/**/*.md"/>
                                 </replaceregexp>
                                 <!-- The tasks that rewrite a file leave it readable only by its owner. -->

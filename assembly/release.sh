@@ -2,7 +2,7 @@
 # Usage: assembly/release.sh [--deploy ID::URL] [MAVEN_OPTION...]
 #
 # Builds the files of a release into target/release: the archives, the Debian package, the bill of materials and their checksums. Runs no tests.
-# With --deploy, it also signs the checksums and the Maven artifacts, and deploys the latter. See docs/internals/releasing.md.
+# With --deploy, it also signs the checksums and the Maven artifacts, and deploys the latter. See RELEASING.md.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 release="$PWD/target/release"

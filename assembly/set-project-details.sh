@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Asks for the project's URLs, developers and security contact, and writes them into the POMs, SECURITY.md and the Debian control file.
-# Run it once, before the first publication. See docs/internals/releasing.md.
+# Run it once, before the first publication. See RELEASING.md.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

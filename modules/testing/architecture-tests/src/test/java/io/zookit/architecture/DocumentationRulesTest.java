@@ -25,7 +25,14 @@ class DocumentationRulesTest {
     private static List<Path> pages() {
         List<Path> pages = new ArrayList<>(TrackedFiles.below(ROOT.resolve("docs"), ".md"));
         for (String name : List.of(
-                "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "site/README.md")) {
+                "README.md",
+                "ARCHITECTURE.md",
+                "CONTRIBUTING.md",
+                "TESTING.md",
+                "RELEASING.md",
+                "CHANGELOG.md",
+                "SECURITY.md",
+                "site/README.md")) {
             pages.add(ROOT.resolve(name));
         }
         return pages;
