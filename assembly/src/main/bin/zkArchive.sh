@@ -6,6 +6,11 @@
 # the jars have changed; run it yourself if the server is started in another way. It records a server with a standard storage engine, a
 # temporary data directory and a free loopback port. A new archive replaces the old one once it is complete, and is used as long as it matches.
 #
+# The recorded server loads your plugins with their settings, except those for storage, consensus, metrics and management. No archive is built if
+# the installation is read-only or has no standard storage or consensus plugin, if its path contains a space, or with ZOO_CLASS_ARCHIVE=none.
+# The JVM ignores the archive after you add an agent, JMX, a module option or a jar for logging, until you run this script with that configuration.
+# With ZGC or a heap of 32 GB or more, also put -XX:-UseCompressedOops in JVMFLAGS. The server uses no archive if you size the young generation.
+#
 # Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.
 
 # Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.

@@ -39,7 +39,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Records a server's block writes on ext4 in a guest, and restarts the server on what power cuts would have left of them. */
+/**
+ * Records a server's block writes on ext4 in a guest, and restarts the server on what power cuts would have left of them.
+ *
+ * <p>The property {@code zookit.powerCuts.count} is the number of power cuts for each scenario, and 1000 checks all. {@code .scenarios} is
+ * a regular expression for the scenarios to replay, such as {@code PURGE-files.*}. {@code .seed} selects the cuts and their surviving
+ * blocks. {@code .directory} is an absolute path that keeps the recordings, so that the next run needs no guest.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1800)
 class PowerCutIT {

@@ -22,6 +22,9 @@ import io.zookit.wire.Xid;
  * Handles the first requests of a relay after a move. Sends the events and the responses that follow the relay's
  * cursor, in the order in which the old connection would have sent them.
  *
+ * <p>Each event is checked against the ACL at the time of its change. Headers carry the zxid that the replay has reached, so another move
+ * can start at any point.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 final class MoveReplay {

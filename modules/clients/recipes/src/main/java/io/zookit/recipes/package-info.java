@@ -24,6 +24,10 @@
  *
  * <p>Except in the first case, lock entries and other ephemeral znodes without data get {@code world:anyone:r} instead,
  * and the call succeeds.
+ *
+ * <p><b>Cost.</b> A lock or an election lists its contenders once, and again whenever its predecessor leaves. A barrier lists its
+ * participants at each change during the wait. A group, a balancer and a cache read one znode for each change, and all znodes at the start
+ * and after a reconnect. Before ZooKeeper 3.9, they read more at each change, and so does a waiting consumer of a queue.
  */
 @NullMarked
 package io.zookit.recipes;

@@ -70,6 +70,7 @@ public final class ZookitServer implements AutoCloseable {
      *     client port uses a free one, which is on the loopback address if the configuration comes from a file
      * @param plugins the source of the plugins
      * @throws StartException if the configuration or the plugins are invalid; the exception lists all errors
+     * @throws io.zookit.spi.SettingException if a file that a setting names is unusable, such as a key store
      * @throws DataDirectoryException if a data directory cannot be used
      * @throws io.zookit.spi.storage.StorageException if the stored data cannot be opened or read
      * @throws io.zookit.spi.transport.TransportException if the client address cannot be bound

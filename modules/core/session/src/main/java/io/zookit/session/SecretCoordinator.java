@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * first two changes. A key is therefore generated only if no member has one. The stable period leaves time to undo the last step of a migration or
  * an upgrade, and a new ensemble needs none.
  *
+ * <p>The secret travels on the member channel, because the log and the snapshots must stay readable by ZooKeeper, and backups copy them.
+ *
  * <p>Not thread-safe.
  */
 public final class SecretCoordinator {

@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A snapshot that goes directly to a learner, because it cannot be stored. Its writer is the thread of the learner's
  * connection. That thread can be blocked in a socket, so nothing ever waits for it.
+ *
+ * <p>One learner at a time gets such a snapshot. The leader keeps the old state of each znode that changes before it is sent, and delays
+ * requests to limit that memory. If the transfer stalls or needs too much memory, the leader aborts it, and the learner reconnects.
  */
 public final class LearnerSnapshot extends SnapshotOutput implements StreamedSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(LearnerSnapshot.class);

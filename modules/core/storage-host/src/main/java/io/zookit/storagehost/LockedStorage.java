@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A {@link FramedStorage} in its two directories. Creates and locks them, reports their free space, and keeps the damage that
  * the engine has reported visible across a restart. Fails the writes of an engine that has lost its files.
+ *
+ * <p>Damage that a snapshot or a purge meets is not recorded, because a restart does not need those blobs.
  */
 final class LockedStorage implements ForwardingStorage {
     private static final Logger LOG = LoggerFactory.getLogger(LockedStorage.class);

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts, wakes and stops one job. The methods may be called in any order, so an owner can register {@link #stop}
  * before it starts the job. Thread-safe.
+ *
+ * <p>A worker never interrupts its thread, because an interrupt closes any {@code FileChannel} in use. A job with long steps implements
+ * {@link Job#cancel} instead.
  */
 public final class Worker {
     private record Started(Job job, Handle handle) {}

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The requests of a session that have no response yet. After a move to another member, the requests in flight are sent again, and must have the
  * same meaning. Two rules ensure that. A write is held while an earlier read could return another result if it were sent again. An authentication
  * request is never in flight together with another request.
+ *
+ * <p>A member cannot repeat a read below {@code /zookeeper}. A write also waits for another one with the same lower 24 bits of the xid,
+ * because the log keeps only those bits.
  */
 final class RequestQueue {
     /** Bounds the work of a replay, because the member searches its recent changes for each such read. */

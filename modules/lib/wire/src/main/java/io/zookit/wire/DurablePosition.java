@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * deleted or replaced by an older copy. The stored form is one line of hexadecimal numbers: the format version, then the
  * components in order.
  *
+ * <p>A running member does not update the end of the log. That end applies only while the accepted epoch is unchanged, because a server
+ * that ignores this value, such as Apache ZooKeeper, may have truncated the log in a later epoch.
+ *
  * @param lastZxid a lower bound for the end of the history, or 0
  * @param acceptedEpoch the accepted epoch when {@code lastZxid} was recorded
  * @param unconfirmed whether the data was copied from one member and has not been compared with that of the others

@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The intentional differences from Apache ZooKeeper. docs/reference/compatibility.md lists each by name, with its reason. */
+/** The intentional differences from Apache ZooKeeper. docs/reference/compatibility.md lists those that a client library can meet. */
 enum Deviation {
-    /** A client may not send deleteContainer and createSession. */
+    /** A client may not send deleteContainer and createSession. ZooKeeper disconnects for the first, and responds to the second. */
     INTERNAL_OPERATIONS {
         @Override
         boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
@@ -25,7 +25,7 @@ enum Deviation {
         }
     },
 
-    /** A write that cannot be decoded is still ordered as a transaction, and uses a zxid. */
+    /** A write that cannot be decoded is still ordered as a transaction, and uses a zxid. ZooKeeper usually reports the previous one. */
     UNREADABLE_WRITE_HAS_A_ZXID {
         @Override
         boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
@@ -33,7 +33,7 @@ enum Deviation {
         }
     },
 
-    /** A null ACL list, or a null id in an entry, is rejected like any other invalid ACL. */
+    /** A null ACL list, or a null id in an entry, is rejected like any other invalid ACL, and not with MarshallingError. */
     NULL_IN_ACL_IS_INVALID {
         @Override
         boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
@@ -71,7 +71,7 @@ enum Deviation {
         }
     },
 
-    /** Null credentials in an auth packet are treated as empty. */
+    /** Null credentials in an auth packet are treated as empty. ZooKeeper fails them for the digest scheme. */
     NULL_CREDENTIALS_ARE_EMPTY {
         @Override
         boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {

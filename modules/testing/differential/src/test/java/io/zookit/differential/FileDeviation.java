@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * The intentional differences in how a whole configuration file is interpreted. docs/reference/compatibility.md lists
- * each by name.
+ * those that can affect a migration.
  */
 enum FileDeviation {
     /** The few properties without a prefix, such as jute.maxbuffer, may be set in the file. */

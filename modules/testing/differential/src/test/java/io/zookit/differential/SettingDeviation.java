@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The intentional differences in how a configuration value is interpreted. docs/reference/compatibility.md lists each
- * by name.
+ * The intentional differences in how a configuration value is interpreted. docs/reference/compatibility.md lists those
+ * that can affect a migration.
  */
 enum SettingDeviation {
     /** Common spellings of on and off are accepted where ZooKeeper would fail to start. */

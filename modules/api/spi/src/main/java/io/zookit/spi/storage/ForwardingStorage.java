@@ -4,7 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A storage that forwards every method, including those of later releases, unless an implementation overrides it. */
+/**
+ * A storage that forwards every method, including those of later releases, unless an implementation overrides it.
+ *
+ * <p>The server normally opens a wrapper, and then loads the data through it. To have the data loaded before {@code open} runs, return
+ * {@code wrapped().lockedView()} from {@link #lockedView}. Do that only if the wrapper changes neither the stored files nor what is read
+ * from them.
+ */
 public interface ForwardingStorage extends Storage {
     /** Returns the storage that receives the calls. */
     Storage wrapped();

@@ -8,7 +8,14 @@ import io.zookit.tree.DataTree;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** Decides when the next snapshot is due, and why. It reads no clock, and does no I/O. Not thread-safe. */
+/**
+ * Decides when the next snapshot is due, and why. It reads no clock, and does no I/O. Not thread-safe.
+ *
+ * <p>Cleanup jobs keep three log files, so a restart should need no more. A snapshot starts a new log file, and waits up to 500 ms until it
+ * covers the old one, unless it is for a learner. If interrupted snapshots have left three needed files, the next snapshot starts none. If
+ * a late or failed snapshot keeps the purge from deleting more log than the size of the data, and at least 64 MB, another one follows. Less
+ * log suffices for that on a nearly full disk.
+ */
 final class SnapshotSchedule {
     /** The minimum time between two snapshots that are taken only because the tree has shrunk. */
     private static final long SHRINK_PAUSE_MILLIS = 2_000;

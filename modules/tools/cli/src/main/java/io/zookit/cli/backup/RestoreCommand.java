@@ -26,6 +26,12 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description =
                 "Write the znodes of a backup to a running ensemble. Nothing that exists is changed without --overwrite.",
+        footer = {
+            "Missing ancestors get their saved ACLs, and existing ones keep theirs. If the backup's user could not read the ACL of a missing"
+                    + " ancestor of a protected subtree, create that ancestor first. To restore the data and ACL of / into an ensemble that"
+                    + " has other znodes or a restricted root, pass --overwrite.",
+            "The exit code is 1 if the result is incomplete, and 3 for a corrupt file, a path for --only that the file lacks, or existing znodes."
+        },
         mixinStandardHelpOptions = true)
 public final class RestoreCommand extends ToolCommand {
     @Mixin

@@ -32,6 +32,15 @@ import picocli.CommandLine.Option;
  * ensemble. They always begin with a dry run.
  */
 abstract class LiveRestoreCommand extends HistoryQueryCommand {
+    /** The part of the help that explains the output. */
+    static final String RESULTS =
+            "The command labels each znode that it does not restore, and exits with 1. different: the znode exists with"
+                    + " other content. conflict: another client changed it after the dry run began. skip: its parent is ephemeral or missing."
+                    + " denied: a permission is missing. rejected: any other refusal, such as a quota. It also exits with 1 if the history may"
+                    + " hold only a part of the mistake. The dry run checks permissions, but not quotas. Its test writes change nothing, and"
+                    + " appear as failures in the audit log. With --data, the command writes to --server, by default the server of a zoo.cfg in"
+                    + " --data, or else ZK_SERVER.";
+
     private static final int LISTED_MAX = 20;
 
     @Option(names = "--dry-run", description = "Print the changes and check the permissions, but change nothing.")

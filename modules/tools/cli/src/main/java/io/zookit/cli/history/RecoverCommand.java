@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = "Restore a subtree of a running ensemble to its state at a zxid or time, after a dry run.",
-        footer = "TIME is " + Moment.FORMS + ".",
+        footer = {"TIME is " + Moment.FORMS + ".", LiveRestoreCommand.RESULTS},
         mixinStandardHelpOptions = true)
 public final class RecoverCommand extends LiveRestoreCommand {
     private static final int CLOCK_SKEW_SECONDS_MAX = 60;

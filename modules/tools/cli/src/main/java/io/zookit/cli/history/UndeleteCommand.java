@@ -31,7 +31,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undelete",
         description = "Find the last deletion of a subtree and recreate its znodes, after a dry run.",
-        footer = "TIME is " + Moment.FORMS + ".",
+        footer = {
+            "TIME is " + Moment.FORMS + ".",
+            "The log records a recursive delete as separate deletes. The command finds the last delete of PATH, and searches backward for"
+                    + " deletes of its descendants by the same session. It stops at a pause, or at any other write of that session in the"
+                    + " subtree. A deleted ancestor is recreated without its other children. If corruption follows the last readable"
+                    + " deletion, --deletion is required, because a later one may be hidden.",
+            LiveRestoreCommand.RESULTS
+        },
         mixinStandardHelpOptions = true)
 public final class UndeleteCommand extends LiveRestoreCommand {
     @Parameters(
