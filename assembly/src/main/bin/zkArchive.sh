@@ -8,7 +8,8 @@
 #
 # The recorded server loads your plugins with their settings, except those for storage, consensus, metrics and management. No archive is built if
 # the installation is read-only or has no standard storage or consensus plugin, if its path contains a space, or with ZOO_CLASS_ARCHIVE=none.
-# The JVM ignores the archive after you add an agent, JMX, a module option or a jar for logging, until you run this script with that configuration.
+# The JVM ignores the archive after you add an agent, JMX, a module option, a CLASSPATH or a jar for logging, until you run this script with that
+# configuration. The server then starts more slowly than with ZOO_CLASS_ARCHIVE=none, because the JVM does not fall back to the JDK's own archive.
 # With ZGC or a heap of 32 GB or more, also put -XX:-UseCompressedOops in JVMFLAGS. The server uses no archive if you size the young generation.
 #
 # Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.
