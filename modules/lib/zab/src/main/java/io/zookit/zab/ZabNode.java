@@ -51,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link io.zookit.zab.leader.Broadcast#commitIfQuorum} sends the commit. On each member, {@link LocalStorage#commit} reports it to the replica.
  * </ol>
  *
+ * <p>Each append continues in {@code StorageBridge.append} of the module {@code replication}.
+ *
  * <p>The central invariant: a message that promises durability (ACKEPOCH, the ACK of NEWLEADER, the ACK of a proposal)
  * is never sent before the storage has confirmed the write.
  *
