@@ -262,13 +262,14 @@ final class JobStep implements Procedure.Action {
         }
 
         private Outcome startAndRead(boolean succeeded) throws Exception {
-            deployment.start(ids);
             if (intended() == JobTree.BACKUP && !deployment.isReference()) {
+                startNewestCopyFirst(ids);
                 deployment.awaitUnlessStuck(STARTUP_TIMEOUT, this::hasSettled);
                 acceptRefusedCopies();
                 awaitAll();
                 return new Outcome(succeeded, treesOf(members));
             }
+            deployment.start(ids);
             Waiting.within(STARTUP_TIMEOUT, this::hasSettled);
             List<JobTree> trees = treesOf(
                     members.stream().filter(member -> !member.mode().isEmpty()).toList());
@@ -315,7 +316,14 @@ final class JobStep implements Procedure.Action {
                 System.out.print(
                         host.runTool(arguments.toArray(String[]::new)).expect(0).text());
             }
-            deployment.start(commands.keySet());
+            startNewestCopyFirst(List.copyOf(commands.keySet()));
+        }
+
+        /** The servers were copied in the order of their ids. If the older copies elected a leader, a newer one would report a conflict. */
+        private void startNewestCopyFirst(List<Integer> restored) throws Exception {
+            for (int id : restored.reversed()) {
+                deployment.start(List.of(id));
+            }
         }
 
         private List<Path> volumes() {
