@@ -30,7 +30,7 @@ class RemovedMajorityIT {
 
     @Test
     void statusReportsThatTheRemainingServerIsStandalone() throws Exception {
-        statusAfterRemoval(Set.of()).expect(1, "is a standalone server, not a member");
+        statusAfterRemoval(Set.of()).expect(1, "2 of 3 voters are serving", "Server 1 runs standalone");
     }
 
     private ToolRun statusAfterRemoval(Set<Option> options) throws Exception {
