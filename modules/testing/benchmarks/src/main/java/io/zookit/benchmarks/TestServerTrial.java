@@ -23,7 +23,11 @@ final class TestServerTrial {
     /** Prints the table. With the name of a test server's class as its argument, is the measured process instead. */
     public static void main(String[] words) throws Exception {
         if (words.length == 1) {
-            ((AutoCloseable) Class.forName(words[0]).getConstructor().newInstance()).close();
+            Class.forName(words[0])
+                    .asSubclass(AutoCloseable.class)
+                    .getConstructor()
+                    .newInstance()
+                    .close();
             System.exit(0);
         }
         SummaryTable table =
