@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages a member's quorum connections (links), and implements the network operations requested through
  * {@link io.zookit.zab.driver.ZabEffects}. Called on the event loop. Link events are reported to {@link EnsembleMember}.
- * {@code io.zookit.consensus.zab.QuorumLinks} implements the links with sockets.
+ * {@code QuorumLinks} implements the links with sockets.
  */
 public interface MemberLinks {
 

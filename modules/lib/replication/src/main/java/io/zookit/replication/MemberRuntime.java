@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The event loop, the connections and the configuration files of an {@link EnsembleMember}. In the plugin, {@code
- * io.zookit.consensus.zab.SocketRuntime} implements them with threads and sockets. The simulator derives them from a seed.
+ * SocketRuntime} implements them with threads and sockets. The simulator derives them from a seed.
  */
 public interface MemberRuntime {
     MemberLinks links();

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ACCEPT stage. Accepts connections within the connection limits, and reports closed connections to the state
- * thread. The {@link io.zookit.spi.transport.Transport} plugin, by default {@code io.zookit.transport.netty.NettyTransport},
+ * thread. The {@link io.zookit.spi.transport.Transport} plugin, by default {@code NettyTransport},
  * calls it on its own threads. The bytes of a connection arrive in {@link Receiver#received}, and continue in {@link DecodeStage}.
  */
 public final class AcceptStage implements ConnectionHandler {
