@@ -125,7 +125,8 @@ export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CON
 export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
 unset ZOO_FOOTPRINT ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
-JVMFLAGS="$JVMFLAGS -XX:AOTMode=record -XX:AOTConfiguration=$new.recording" \
+# The method profiles of this short run would make the compiled code of a busy server slower.
+JVMFLAGS="$JVMFLAGS -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTMode=record -XX:AOTConfiguration=$new.recording" \
   "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
 server=$!
 tenths=0
@@ -157,7 +158,7 @@ run_tool "-XX:DumpLoadedClassList=$new.tool"
 run_tool "-XX:DumpLoadedClassList=$new.json" --json
 JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new $quiet_class_archive" \
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
-# The cache has the profiles of the methods that these requests make hot, so that a server compiles them sooner.
+# The cache gets the classes that these requests load.
 {
   echo "create /archive"
   for ((round = 0; round < 500; round++)); do
