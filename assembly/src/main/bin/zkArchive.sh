@@ -159,13 +159,8 @@ run_tool "-XX:DumpLoadedClassList=$new.json" --json
 JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new $quiet_class_archive" \
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
 # The cache gets the classes that these requests load.
-{
-  echo "create /archive"
-  for ((round = 0; round < 500; round++)); do
-    printf '%s\n' "set /archive data" "get /archive" "get /archive" "stat /archive" "ls /"
-  done
-  echo "delete /archive"
-} | JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
+printf '%s\n' "create /archive" "set /archive data" "get /archive" "stat /archive" "ls /" "delete /archive" |
+  JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
 for ((tenths = 0; tenths < 50; tenths++)); do
   [ -e "$request" ] || [ -e "$request.running" ] || break
   sleep 0.1
