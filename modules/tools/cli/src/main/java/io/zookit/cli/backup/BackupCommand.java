@@ -49,7 +49,7 @@ public final class BackupCommand extends ToolCommand {
         Backup backup = new Backup(server.connection(context.properties(), line), Clock.systemUTC(), progress);
         try (BackupFile target = BackupFile.toWrite(file, context)) {
             BackupSummary summary = backup.take(path, target.path());
-            progress.end();
+            progress.erase();
             target.publish(context.standardOutput());
             PrintWriter out = target.isPipe() ? line.getErr() : line.getOut();
             out.println(BackupText.of(summary) + (target.isPipe() ? "" : ", now in " + file));

@@ -117,7 +117,7 @@ public final class RestoreCommand extends ToolCommand {
         } catch (IOException unreadable) {
             throw new ToolException(file + " cannot be read: " + unreadable);
         }
-        progress.end();
+        progress.erase();
         out.println("backup: " + BackupText.of(summary.backup()));
         out.println("restored: " + Plural.znodes(summary.created()) + " created, " + summary.overwritten()
                 + " overwritten");
