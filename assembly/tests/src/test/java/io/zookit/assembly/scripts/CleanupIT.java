@@ -64,7 +64,7 @@ class CleanupIT {
                 Client client = Client.connect(server)) {
             create(client, 0);
             ToolRun.tool(directory, Map.of(), "purge", storage + ":data", "--reclaim")
-                    .expect(0, "left: snapshots [0x2], log from nowhere");
+                    .expect(0, "left: snapshots [0x2], no log");
             assertEquals(1, snapshots(data));
             create(client, 1);
             server.process().kill();

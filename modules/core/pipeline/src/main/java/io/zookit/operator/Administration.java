@@ -180,11 +180,13 @@ public final class Administration implements StateAccess, AutoCloseable {
      */
     public long takeSnapshotToReclaim(boolean endsLogFile) {
         long zxid = takeSnapshot(true).zxid();
-        if (endsLogFile && !releaseLog(zxid)) {
-            // The old file of a busy server ends after the first snapshot, so only a second one covers all of it.
-            // That one may need the space of the older files.
+        // The old file of a busy server ends after the first snapshot, so only a second one covers all of it.
+        // A snapshot from before the startup is replaced too, because it may need an old encryption key.
+        if (endsLogFile && !(releaseLog(zxid) && snapshots.statistics().hasWritten())) {
+            // The second snapshot may need the space of the older files.
             snapshots.purge(1);
-            var _ = releaseLog(takeSnapshot(true).zxid());
+            var _ = releaseLog(writeSnapshot(inspection.callOnStateThread(facts::lastZxid), true)
+                    .zxid());
         }
         return zxid;
     }

@@ -46,7 +46,10 @@ public final class PurgeJob implements MemberJob {
         List<String> remaining =
                 storage.snapshots().zxids().stream().map(Zxid::text).toList();
         long firstZxid = storage.log().firstZxid();
-        LOG.info("Purged for an operator: snapshots {} and the log from {} remain", remaining, Zxid.text(firstZxid));
+        LOG.info(
+                "Purged for an operator: snapshots {} and {} remain",
+                remaining,
+                firstZxid == 0 ? "no log" : "the log from " + Zxid.text(firstZxid));
         Map<String, ?> result = Map.of(
                 "configured_retention",
                 retained == MemberQuery.CONFIGURED_RETENTION,

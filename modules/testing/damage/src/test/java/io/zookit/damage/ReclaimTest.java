@@ -13,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,7 +47,7 @@ class ReclaimTest {
             znodes.write(server, 40);
             long zxid = server.zxid();
 
-            assertReclaims(server, "log from nowhere");
+            assertReclaims(server, "no log");
 
             assertEquals(zxid, server.zxid());
             try (Stream<Path> files = Files.list(server.dataDir)) {
@@ -72,6 +73,25 @@ class ReclaimTest {
             }
             purge.join();
             server.stop();
+            znodes.assertComplete(server.start());
+        }
+    }
+
+    @Test
+    void anOldEncryptionKeyIsNotNeededAfterAReclaimWithoutAWrite() throws IOException {
+        try (Server server = new Server(directory, Layout.ENCRYPTED).start()) {
+            znodes.write(server, 5);
+            assertReclaims(server, "no log");
+            server.stop();
+            Path keys = directory.resolve("keys");
+            String newKey = Base64.getEncoder().encodeToString("k".repeat(32).getBytes(ISO_8859_1));
+            Files.writeString(keys, newKey + "\n" + Files.readString(keys));
+
+            assertReclaims(server.start().awaitServing(), "no log");
+
+            server.stop();
+            Files.writeString(keys, newKey);
+            server.tool("verify").expect(0, "valid");
             znodes.assertComplete(server.start());
         }
     }
@@ -231,7 +251,7 @@ class ReclaimTest {
         FullDisk disk = new FullDisk();
         try (Server server = new Server(directory, layout).on(disk).start()) {
             znodes.write(server, 5);
-            assertReclaims(server, "log from nowhere");
+            assertReclaims(server, "no log");
             if (restarts) {
                 server.stop();
                 disk.fill();
@@ -258,7 +278,7 @@ class ReclaimTest {
         FullDisk disk = new FullDisk();
         try (Server server = new Server(directory, layout).on(disk).start()) {
             znodes.write(server, 5);
-            assertReclaims(server, "log from nowhere");
+            assertReclaims(server, "no log");
 
             // One block holds about 20 sessions.
             for (int session = 0; session < 50; session++) {

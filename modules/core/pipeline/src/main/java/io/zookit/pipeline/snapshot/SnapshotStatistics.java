@@ -16,6 +16,7 @@ public final class SnapshotStatistics implements PersistenceMetrics, MetricRegis
     private final Summary writeMillis;
     private final AtomicLong failures = new AtomicLong();
     private volatile SnapshotAt newest;
+    private volatile boolean hasWritten;
     private volatile long historyStartMillis = -1;
     private volatile boolean purgeFailing;
 
@@ -31,6 +32,11 @@ public final class SnapshotStatistics implements PersistenceMetrics, MetricRegis
         return newest;
     }
 
+    /** Returns whether this process has written a snapshot. */
+    public boolean hasWritten() {
+        return hasWritten;
+    }
+
     /** Returns how far back the history reaches, or empty if that is unknown. */
     public OptionalLong historySeconds() {
         long since = historyStartMillis;
@@ -40,6 +46,7 @@ public final class SnapshotStatistics implements PersistenceMetrics, MetricRegis
     @Override
     public void snapshotWritten(long zxid, long tookMillis) {
         writeMillis.add(tookMillis);
+        hasWritten = true;
         newest = new SnapshotAt(zxid, clock.wallMillis());
     }
 

@@ -64,6 +64,9 @@ public final class PurgeCommand extends ToolCommand {
     private static final String KEEPS_LOG_FILE =
             " keeps its current log file. Repeat the command after the next write.";
 
+    /** The value of {@code log_from} in the result of a server that has no log. */
+    private static final String NO_LOG = "nowhere";
+
     /** Stands for the {@link LocalServer} in a list of members. */
     private static final long LOCAL = MemberQuery.CONNECTED_SERVER;
 
@@ -266,20 +269,22 @@ public final class PurgeCommand extends ToolCommand {
             storage.log().purgeBefore(oldest + 1);
         }
         storage.inventory().ifPresent(StorageInventory::reclaimSpace);
-        printKept(storage.snapshots().zxids(), List.of(storage.log().firstZxid()));
+        long firstZxid = storage.log().firstZxid();
+        printKept(storage.snapshots().zxids(), firstZxid == 0 ? List.of() : List.of(firstZxid));
         if (reclaim) {
             reportIncomplete(NO_SNAPSHOT + "the server is not running. Start it and repeat the command");
         }
     }
 
     private void printKept(List<Long> snapshots, List<Long> log) {
-        String logFrom = log.isEmpty() ? "nowhere" : Zxid.text(Collections.min(log));
+        String logFrom = log.isEmpty() ? NO_LOG : Zxid.text(Collections.min(log));
         printKept("", snapshots.stream().map(Zxid::text).toList(), logFrom);
     }
 
     private void printKept(String server, List<?> snapshots, String logFrom) {
         if (!quiet) {
-            out().println(server + "left: snapshots " + snapshots + ", log from " + logFrom);
+            String log = logFrom.equals(NO_LOG) ? "no log" : "log from " + logFrom;
+            out().println(server + "left: snapshots " + snapshots + ", " + log);
         }
     }
 }
