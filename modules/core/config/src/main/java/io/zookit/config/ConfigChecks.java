@@ -315,12 +315,24 @@ final class ConfigChecks {
             problems.add(Problem.error(observer, "an observer needs at least two voters. Add server.N entries."));
         }
         if (config.mode() == Mode.QUORUM) {
+            refuseStandaloneConsensus();
             requireLimit(EnsembleKey.INIT_LIMIT, 10);
             requireLimit(EnsembleKey.SYNC_LIMIT, 5);
             if (voters > 0 && voters % 2 == 0) {
                 problems.add(Problem.warning("the ensemble has " + voters
                         + " voters, which tolerates no more failures than " + (voters - 1) + ". Use an odd number."));
             }
+        }
+    }
+
+    /** With that plugin, every member would accept writes independently of the others. */
+    private void refuseStandaloneConsensus() {
+        ConfigEntry consensus = entryOf(BasicKey.PLUGIN_CONSENSUS);
+        if (consensus != null && consensus.value().equals(PluginDefaults.STANDALONE_CONSENSUS)) {
+            problems.add(
+                    Problem.error(
+                            consensus,
+                            "runs a standalone server, but the server.N entries form an ensemble. Remove the line or those entries."));
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class PluginDefaults {
 
-    private static final String STANDALONE_CONSENSUS = "single";
+    static final String STANDALONE_CONSENSUS = "single";
     private static final String ENSEMBLE_CONSENSUS = "zab";
 
     private static final String APACHE_AUTH = "org.apache.zookeeper.server.auth.";

@@ -150,6 +150,17 @@ class EnsembleTest {
     }
 
     @Test
+    void theStandaloneConsensusIsRefusedInAnEnsemble() {
+        String single = "plugin.consensus=single\nserver.1=a:1:2\n";
+        List<String> refusal = List.of(
+                "zoo.cfg:5 plugin.consensus=single: runs a standalone server, but the server.N entries form an ensemble. Remove the line or those entries.");
+        assertEquals(refusal, errors(single + "server.2=b:1:2"));
+        assertEquals(refusal, errors(single + "standaloneEnabled=false"));
+        assertEquals(List.of(), errors(single));
+        assertEquals(List.of(), errors("plugin.consensus=raft\nserver.1=a:1:2\nserver.2=b:1:2"));
+    }
+
+    @Test
     void observersNeedVoters() {
         assertEquals(
                 List.of(

@@ -359,13 +359,12 @@ class PluginsTest {
         FakeStorage numbered = new FakeStorage("other", servers);
         Config ensemble = config(
                 "plugin.storage", "other",
-                "plugin.consensus", "single",
                 "initLimit", "10",
                 "syncLimit", "5",
                 "server.1", "a:1:2",
                 "server.22", "b:1:2",
                 "server.realm", "c");
-        load(ensemble, source(numbered));
+        load(ensemble, source(numbered, new FakeConsensus("zab")));
         assertEquals(
                 Optional.of("server.1=a:1:2\nserver.22=b:1:2"),
                 numbered.context.settings().text("members"));
