@@ -156,6 +156,20 @@ public record DirectoryInventory(
                         && root.equals(MapdbLayout.entryOf(folder.path()).getParent()));
     }
 
+    /** Returns the cause and the remedy if {@code mapdb} has only its placeholder. Unlike the other queries, this one then reads that file. */
+    public Optional<String> placeholderWithoutLog() {
+        List<FolderContent> mapdb = foldersOf(StoredData.MAPDB);
+        if (mapdb.stream().anyMatch(folder -> folder.newestName() > 0)) {
+            return Optional.empty();
+        }
+        return mapdb.stream()
+                .filter(FolderContent::hasData)
+                .flatMap(folder ->
+                        MapdbLayout.describePlaceholder(folder.path().resolve(MapdbLayout.PLACEHOLDER)).stream())
+                .findFirst()
+                .map(text -> text + ", and there are none. Restore the files log.* too, or correct dataLogDir");
+    }
+
     /** Returns whether a storage has files, none of which are in {@code version-2}. */
     public boolean isOutsideApacheFolder(String storage) {
         return !pathsOf(storage).isEmpty()

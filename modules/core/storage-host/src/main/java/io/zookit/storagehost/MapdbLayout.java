@@ -30,6 +30,9 @@ public enum MapdbLayout {
 
     static final int ZXID_DIGITS = 16;
 
+    /** The name of the text file that replaces ZooKeeper's {@code snapshot.0} until the first snapshot. */
+    static final String PLACEHOLDER = "snapshot.0000000000000000";
+
     private final String path;
 
     MapdbLayout(String path) {
@@ -131,14 +134,29 @@ public enum MapdbLayout {
 
     /** Returns whether a file begins like those of {@code mapdb} or like those of ZooKeeper, unless it does neither or cannot be read. */
     public static Optional<Boolean> hasOwnHeader(Path file) {
+        return switch (start(file, 2)) {
+            case "ZO", "J\n" -> Optional.of(true);
+            case "ZK" -> Optional.of(false);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Describes a file if it is the {@linkplain #PLACEHOLDER placeholder}, or a copy of it. A real snapshot can have the same name. */
+    public static Optional<String> describePlaceholder(Path file) {
+        String text = "Zookit has not taken a snapshot";
+        return start(file, text.length()).equals(text)
+                ? Optional.of(
+                        file
+                                + " is a placeholder without data. Until its first snapshot, a server has all data in the files log.*")
+                : Optional.empty();
+    }
+
+    /** Returns the first bytes of a file, or none if it cannot be read. */
+    private static String start(Path file, int length) {
         try (InputStream in = Files.newInputStream(file)) {
-            return switch (new String(in.readNBytes(2), StandardCharsets.ISO_8859_1)) {
-                case "ZO", "J\n" -> Optional.of(true);
-                case "ZK" -> Optional.of(false);
-                default -> Optional.empty();
-            };
+            return new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
         } catch (IOException reportedByItsStorage) {
-            return Optional.empty();
+            return "";
         }
     }
 

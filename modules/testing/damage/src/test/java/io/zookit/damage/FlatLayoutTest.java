@@ -132,6 +132,27 @@ class FlatLayoutTest {
         assertFalse(Files.exists(server.dataDir.resolve("version-2/snapshot.0000000000000000")));
     }
 
+    @Test
+    void aPlaceholderIsReportedIfItIsRestoredToAServerThatHasStartedEmpty() throws IOException {
+        Server source = server("source", Layout.MAPDB_SPLIT);
+        try (source) {
+            znodes.write(source.start(), 3);
+        }
+        String finding = "is a placeholder without data";
+        assertFalse(source.tool("check-config").output().contains(finding));
+        ToolRun.of("snapshot", source.dataDir.resolve("version-2/snapshot.0000000000000000"))
+                .expect(1, finding);
+
+        Server server = server("server", Layout.MAPDB_SPLIT).set("plugin.storage", null);
+        server.start().stop();
+        unpack(filesOf(source, "version-2/snapshot\\..*"), server);
+        server.tool("check-config").expect(0, finding);
+        server.tool("verify").expect(3, finding);
+
+        unpack(filesOf(source, DATA_NAME), server);
+        assertServesEverything(server);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"INNER", "BESIDE"})
     void aDirectoryWithoutWritesMovesWithItsValues(MapdbLayout layout) throws IOException {

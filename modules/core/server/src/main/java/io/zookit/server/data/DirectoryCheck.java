@@ -168,6 +168,10 @@ final class DirectoryCheck {
                             + " has no transaction log, so any writes after the newest snapshot are missing."
                             + " If ZooKeeper had a separate dataLogDir, set that key or mount its volume before clients connect");
         }
+        // Beside a server's values this is no refusal, because a crash during the first write or a truncation leaves
+        // the same files.
+        found.placeholderWithoutLog()
+                .ifPresent(text -> warnings.add(text + ", unless this server is meant to start without data"));
         if (selected.equals(StoredData.MAPDB) && !found.pathsOf(selected).isEmpty() && !directory.isFlat()) {
             warnings.add("the data is in " + foldersOf(selected)
                     + (found.isOutsideApacheFolder(selected)

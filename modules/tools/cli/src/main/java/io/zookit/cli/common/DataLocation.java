@@ -242,6 +242,10 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
     }
 
     public ToolException noData() {
+        Optional<String> placeholder = directory.scan().placeholderWithoutLog();
+        if (placeholder.isPresent()) {
+            return new ToolException(placeholder.get());
+        }
         return new ToolException(
                 text + ": there is no data of this storage engine in "
                         + directory.roots().stream().map(Path::toString).collect(Collectors.joining(" and "))

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,10 @@ record StoredFile(Path path, String storage, String folder) {
         }
         if (MapdbLayout.hasOwnHeader(path).orElse(false)) {
             return new StoredFile(path, StoredData.MAPDB, MapdbLayout.FOLDER);
+        }
+        Optional<String> placeholder = MapdbLayout.describePlaceholder(path);
+        if (placeholder.isPresent()) {
+            throw new ToolException(placeholder.get(), ExitCodes.FINDINGS);
         }
         Path folder = path.toAbsolutePath().getParent();
         String storage = folder == null ? "" : StoredData.storageOf(folder);
