@@ -1,6 +1,7 @@
 package io.zookit.storagehost;
 
 import io.zookit.config.Config;
+import io.zookit.config.Ensemble;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.ForwardingStorage;
@@ -106,6 +107,11 @@ public final class LostLog {
                 || (Files.isDirectory(log.path()) && Files.notExists(log.path().resolve("lock")));
         // A member takes snapshots at elections, also if it has never logged a transaction.
         boolean mayBeIdleMember = isZooKeepersFolder && data.hasEpoch();
+        if (mayBeIdleMember && isObserver()) {
+            // With syncEnabled=false, an observer has no log. It does not vote, and the leader sends it the later
+            // writes.
+            return Optional.empty();
+        }
         long snapshots = StoredData.files(dataFolder).stream()
                 .mapToLong(StoredData::zxidOf)
                 .filter(zxid -> !mayBeIdleMember || Zxid.counter(zxid) != 0)
@@ -117,6 +123,11 @@ public final class LostLog {
                 ? Optional.of(data.path() + " has the snapshots of a ZooKeeper server, but " + config.dataLogDir()
                         + " has no transaction log, so any writes after the newest snapshot are missing")
                 : Optional.empty();
+    }
+
+    private boolean isObserver() {
+        Ensemble.Member own = config.ensemble().members().get(config.serverId().orElse(-1));
+        return own != null && own.role() == Ensemble.Role.OBSERVER;
     }
 
     /** Records that {@linkplain #ofApache ZooKeeper's missing log} was in {@code dataLogDir}, so that it counts as {@linkplain #isLost lost}. */
