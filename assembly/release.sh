@@ -3,6 +3,14 @@
 #
 # Builds the files of a release into target/release: the archives, the Debian package, the bill of materials and their checksums. Runs no tests.
 # With --deploy, it also signs the checksums and the Maven artifacts, and deploys the latter. See RELEASING.md.
+
+# The comment above is the help text.
+for argument in "$@"; do
+  case "$argument" in
+    -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  esac
+done
+
 set -euo pipefail
 cd "$(dirname "$0")/.."
 release="$PWD/target/release"

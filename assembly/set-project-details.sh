@@ -1,6 +1,19 @@
 #!/usr/bin/env bash
+# Usage: assembly/set-project-details.sh
+#
 # Asks for the project's URLs, developers and security contact, and writes them into the POMs, SECURITY.md and the Debian control file.
 # Run it once, before the first publication. See RELEASING.md.
+
+# The comment above is the help text.
+case "$#:${1:-}" in
+  0:) ;;
+  *:-h | *:--help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  *)
+    echo "This script takes no arguments. See --help." >&2
+    exit 2
+    ;;
+esac
+
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

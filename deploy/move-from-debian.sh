@@ -1,7 +1,20 @@
 #!/usr/bin/env bash
+# Usage: bash move-from-debian.sh
+#
 # Copies the configuration and the data of a migrated server out of the directories of Debian's ZooKeeper package, and starts Zookit on the copy.
 # Run it as root, on one member at a time. It stops at the first error, and leaves ZooKeeper's files unchanged.
 # See "Remove Debian's ZooKeeper" in docs/operate/migrating-from-apache.md.
+
+# The comment above is the help text.
+case "$#:${1:-}" in
+  0:) ;;
+  *:-h | *:--help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  *)
+    echo "This script takes no arguments. See --help." >&2
+    exit 2
+    ;;
+esac
+
 set -ex
 
 # Replaces the directory $1 with $2 in the files of /etc/zookit.

@@ -1,16 +1,41 @@
 #!/usr/bin/env bash
+# Usage: deploy/image/build.sh DISTRIBUTION ARCHIVE [official | bitnami]
+#
 # Builds an image without a container engine: an OCI archive with one layer, made of Debian's packages and a distribution.
 #
-#   build.sh DISTRIBUTION ARCHIVE [official | bitnami]
-#
-# The last word chooses the entry point and user that the image has unless told otherwise; what is in it is the same. Needs mmdebstrap, which
-# takes the packages from Debian's mirrors; DEBIAN_SUITE names another release than trixie. Root is not needed where users may have
-# name spaces. podman load, docker load and skopeo read the archive.
+# The last argument selects the image's default entry point and user. The script needs mmdebstrap, which downloads the packages of Debian trixie, or of
+# the release in DEBIAN_SUITE. It runs without root where user namespaces are enabled. podman load, docker load and skopeo read the archive.
+
+# The comment above is the help text.
+for argument in "$@"; do
+  case "$argument" in
+    -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  esac
+done
+
 set -euo pipefail
 
+if [ $# -lt 2 ] || [ $# -gt 3 ]; then
+  echo "Usage: $0 DISTRIBUTION ARCHIVE [official | bitnami]" >&2
+  exit 2
+fi
 distribution="$(cd "$1" && pwd -P)"
 archive="$2"
 flavour="${3:-official}"
+case "$flavour" in
+  official)
+    start='"Entrypoint":["/docker-entrypoint.sh"],"Cmd":["zkServer.sh","start-foreground"],"Volumes":{"/data":{},"/datalog":{},"/logs":{}}'
+    environment='"ZOOCFGDIR=/conf","ZOO_CONF_DIR=/conf","ZOO_DATA_DIR=/data","ZOO_DATA_LOG_DIR=/datalog","ZOO_LOG_DIR=/logs"'
+    ;;
+  bitnami)
+    start='"User":"1001","Entrypoint":["/entrypoint.sh"],"Cmd":["/run.sh"]'
+    environment='"ZOOCFGDIR=/opt/bitnami/zookeeper/conf","ZOO_LOG_DIR=/opt/bitnami/zookeeper/logs"'
+    ;;
+  *)
+    echo "$flavour: expected official or bitnami" >&2
+    exit 2
+    ;;
+esac
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 # mmdebstrap may go on as another user.
@@ -54,20 +79,6 @@ created="$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y-%m-%dT%H:%M:%SZ)"
 diff="$(sha256 "$work/layer.tar")"
 gzip -n "$work/layer.tar"
 layer="$(blob application/vnd.oci.image.layer.v1.tar+gzip "$work/layer.tar.gz")"
-case "$flavour" in
-  official)
-    start='"Entrypoint":["/docker-entrypoint.sh"],"Cmd":["zkServer.sh","start-foreground"],"Volumes":{"/data":{},"/datalog":{},"/logs":{}}'
-    environment='"ZOOCFGDIR=/conf","ZOO_CONF_DIR=/conf","ZOO_DATA_DIR=/data","ZOO_DATA_LOG_DIR=/datalog","ZOO_LOG_DIR=/logs"'
-    ;;
-  bitnami)
-    start='"User":"1001","Entrypoint":["/entrypoint.sh"],"Cmd":["/run.sh"]'
-    environment='"ZOOCFGDIR=/opt/bitnami/zookeeper/conf","ZOO_LOG_DIR=/opt/bitnami/zookeeper/logs"'
-    ;;
-  *)
-    echo "$flavour: expected official or bitnami" >&2
-    exit 2
-    ;;
-esac
 cat > "$work/config.json" << JSON
 {"created":"$created","architecture":"$(dpkg --print-architecture)","os":"linux",
 "config":{$start,"WorkingDir":"/opt/zookit",

@@ -1,6 +1,19 @@
 #!/usr/bin/env bash
+# Usage: install.sh
+#
 # Makes an image of a root file system with the distribution in /opt/zookit: the user, directories and entry points that deployments of
 # ZooKeeper's official image and of Bitnami's expect. Run as root inside it, by deploy/Containerfile or build.sh.
+
+# The comment above is the help text.
+case "$#:${1:-}" in
+  0:) ;;
+  *:-h | *:--help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  *)
+    echo "This script takes no arguments. See --help." >&2
+    exit 2
+    ;;
+esac
+
 set -euo pipefail
 
 groupadd --gid 1000 zookeeper

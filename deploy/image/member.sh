@@ -1,4 +1,6 @@
 #!/usr/bin/env bash
+# Usage: member.sh {start|leave|check SIZE|restore [OPTION]...}
+#
 # One member of an ensemble whose size changes: what the pods of the Helm chart run. A pod NAME-2 is the member with the third number.
 #
 #   member.sh start         writes the configuration and becomes the server; a member that is new to the ensemble joins it.
@@ -19,6 +21,12 @@
 #   ZOO_MEMBERS_WANTED      how many members there are to be, for leave (what the StatefulSet says)
 #   ZOO_DATA_DIR, ZOO_DATA_LOG_DIR
 #   ZOO_MEMBER_VOLUME       the directory that holds both: a member does not begin without data beside that of a server
+
+# The comment above is the help text.
+case "${1:-}" in
+  -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+esac
+
 set -euo pipefail
 
 image="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.ports.Ports;
@@ -67,6 +68,30 @@ class ScriptSurroundingsIT {
         }
         try (Stream<Path> created = Files.list(directory)) {
             assertEquals(List.of(), created.toList());
+        }
+    }
+
+    /** The PATH has only sed, so that a script that ignores its argument cannot change this machine. */
+    @Test
+    void deploymentScriptsDoNothingIfAskedForHelpOrGivenAnUnknownOption() throws Exception {
+        Path bash = Running.program("bash").orElseThrow();
+        Files.createSymbolicLink(
+                directory.resolve("sed"), Running.program("sed").orElseThrow());
+        Map<String, String> environment = Map.of("PATH", directory.toString());
+        List<String> refusing = List.of(
+                "deploy/move-from-debian.sh",
+                "deploy/image/build.sh",
+                "deploy/image/install.sh",
+                "assembly/set-project-details.sh");
+        List<String> passingOptionsOn = List.of("deploy/image/member.sh", "assembly/release.sh");
+        for (String name :
+                Stream.concat(refusing.stream(), passingOptionsOn.stream()).toList()) {
+            String script = Maven.source().resolve(name).toString();
+            String help = run(0, directory, environment, List.of(bash.toString(), script, "--help"));
+            assertTrue(help.startsWith("Usage: "), () -> name + ": " + help);
+            if (refusing.contains(name)) {
+                run(2, directory, environment, List.of(bash.toString(), script, "--dry-run"));
+            }
         }
     }
 
