@@ -46,7 +46,8 @@ record ClientListener(
         Optional<ClientAddress> line =
                 own.flatMap(member -> member.clients().stream().findFirst());
         if (line.isEmpty()) {
-            return new ClientListener(host, port, Optional.empty(), Optional.empty());
+            return new ClientListener(
+                    isUnconfigured(entries) ? Optional.of(LOOPBACK) : host, port, Optional.empty(), Optional.empty());
         }
         Optional<String> lineHost = specific(line.get().host());
         int linePort = line.get().port();
@@ -65,6 +66,14 @@ record ClientListener(
         Optional<ConfigEntry> key = Optional.ofNullable(
                 entries.get(samePort ? BasicKey.CLIENT_PORT_ADDRESS.key() : BasicKey.CLIENT_PORT.key()));
         return new ClientListener(host, ownPort, Optional.empty(), contradiction(key, own.get(), serverId.isPresent()));
+    }
+
+    /** Returns whether an embedded server has a default port and no address, so that nobody has asked to expose it. */
+    private static boolean isUnconfigured(Map<String, ConfigEntry> entries) {
+        ConfigEntry port = entries.get(BasicKey.CLIENT_PORT.key());
+        return port != null
+                && port.origin() instanceof Origin.Default
+                && !entries.containsKey(BasicKey.CLIENT_PORT_ADDRESS.key());
     }
 
     static Optional<Member> ownLine(Ensemble ensemble, OptionalLong serverId, boolean standalone) {

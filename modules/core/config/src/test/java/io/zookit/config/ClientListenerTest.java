@@ -40,6 +40,27 @@ class ClientListenerTest {
     }
 
     @Test
+    void anEmbeddedServerIsOnLoopbackUnlessItHasAPortOrAnAddress() throws IOException {
+        assertListens("127.0.0.1", 0, embedded().build());
+        assertListens("everywhere", 0, embedded().set("clientPort", 0).build());
+        assertListens(
+                "everywhere", 0, embedded().set("clientPortAddress", "0.0.0.0").build());
+        assertListens(
+                "10.1.1.1", 0, embedded().set("clientPortAddress", "10.1.1.1").build());
+
+        Files.writeString(directory.resolve("myid"), "1");
+        Config.Builder member =
+                embedded().set("initLimit", 10).set("syncLimit", 5).set("server.2", "b:2888:3888");
+        assertListens("127.0.0.1", 0, member.set("server.1", "a:2888:3888").build());
+        assertListens(
+                "everywhere", 2181, member.set("server.1", "a:2888:3888;2181").build());
+    }
+
+    private Config.Builder embedded() {
+        return Config.builder().dataDir(directory);
+    }
+
+    @Test
     void theServerLineNarrowsAPortThatIsOpenEverywhere() throws IOException {
         String line = "clientPort=2181\nserver.1=127.0.0.1:2888:3888;127.0.0.1:2181\n";
         assertListens("127.0.0.1", 2181, read("", line));

@@ -67,7 +67,7 @@ public final class ZookitServer implements AutoCloseable {
      * Starts a server and waits until it listens for clients. An ensemble member serves them only once it has a leader; see {@link #awaitServing}.
      *
      * @param config the configuration, from {@link Config#read} or {@link Config#builder}; a standalone server without a
-     *     client port uses a free one, which is on the loopback address if the configuration comes from a file
+     *     client port uses a free one, which is on the loopback address unless {@code clientPortAddress} names another
      * @param plugins the source of the plugins
      * @throws StartException if the configuration or the plugins are invalid; the exception lists all errors
      * @throws io.zookit.spi.SettingException if a file that a setting names is unusable, such as a key store
