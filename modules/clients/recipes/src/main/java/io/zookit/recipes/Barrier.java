@@ -4,11 +4,13 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.model.Acl;
+import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,7 +77,7 @@ public final class Barrier implements AutoCloseable {
     /**
      * Waits for the other clients. A client that sees all clients present writes their names into the barrier's znode
      * before it returns. Without that record, the client could leave before the others have listed the children, and
-     * the others would wait forever.
+     * the others would wait forever. The last client to enter sees all of them, so the others watch only that record.
      */
     private void awaitAll(int clients, Requests requests) throws InterruptedException {
         RetryLimit writeLimit = requests.retryLimit();
@@ -85,7 +87,7 @@ public final class Barrier implements AutoCloseable {
                 if (names(complete).contains(entered)) {
                     return;
                 }
-                List<String> there = requests.retry(() -> client.children(path, signal.watcher(path))).names().stream()
+                List<String> there = requests.retry(() -> client.children(path, null)).names().stream()
                         .filter(name -> name.startsWith(ENTERED))
                         .toList();
                 if (there.size() < clients) {
@@ -134,28 +136,54 @@ public final class Barrier implements AutoCloseable {
 
     private void leaveAndWait() throws InterruptedException {
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
-        List<String> done = requests.createOnce(path, DONE + entered + "-", List.of(""), null);
+        String done = ZnodePath.child(path, doneName(entered));
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline(), waiting)) {
-            while (!areAllDone(requests.retry(() -> client.children(path, signal.watcher(path)))
-                    .names())) {
-                if (closed) {
-                    throw new IllegalStateException("The barrier " + path + " was closed while a thread waited.");
+            for (Optional<String> busy = Optional.of(entered); busy.isPresent(); busy = firstBusy(requests)) {
+                // This client is busy again if the cleanup of an interrupted call has been delayed.
+                if (busy.get().equals(entered)) {
+                    requests.create(done, CreateMode.EPHEMERAL, InheritedAcl.Use.MARKER);
+                } else {
+                    awaitDoneOrGone(busy.get(), signal, requests);
                 }
-                signal.await();
             }
             close();
         } finally {
-            Cleanup.delete(client, done);
+            Cleanup.delete(client, List.of(done));
         }
     }
 
-    private static boolean areAllDone(List<String> names) {
-        NavigableSet<String> sorted = new TreeSet<>(names);
-        return names.stream().filter(name -> name.startsWith(ENTERED)).allMatch(name -> {
-            String prefix = DONE + name + "-";
-            String mark = sorted.ceiling(prefix);
-            return mark != null && mark.startsWith(prefix);
-        });
+    /** Returns the name of the znode that marks a client as done. Zookit 1.x appends a unique suffix to it. */
+    private static String doneName(String entered) {
+        return DONE + entered + "-";
+    }
+
+    /**
+     * Returns the first client by name that is not done. The names are random, so a waiting client lists the barrier a
+     * logarithmic number of times on average, in whatever order the others finish.
+     */
+    private Optional<String> firstBusy(Requests requests) {
+        NavigableSet<String> names = new TreeSet<>();
+        requests.ifExists(() -> client.children(path, null)).ifPresent(children -> names.addAll(children.names()));
+        return names.stream()
+                .filter(name -> {
+                    String mark = names.ceiling(doneName(name));
+                    return name.startsWith(ENTERED) && (mark == null || !mark.startsWith(doneName(name)));
+                })
+                .findFirst();
+    }
+
+    /** Waits for one other client. May return early. */
+    private void awaitDoneOrGone(String other, ChangeSignal signal, Requests requests) throws InterruptedException {
+        if (closed) {
+            throw new IllegalStateException("The barrier " + path + " was closed while a thread waited.");
+        }
+        String done = ZnodePath.child(path, doneName(other));
+        String entry = ZnodePath.child(path, other);
+        if (requests.ifExists(() -> client.stat(done, signal.watcher(done))).isEmpty()
+                && requests.ifExists(() -> client.get(entry, signal.watcher(entry)))
+                        .isPresent()) {
+            signal.await();
+        }
     }
 
     /** Leaves without waiting for the others. */

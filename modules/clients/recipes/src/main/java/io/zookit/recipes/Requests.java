@@ -265,7 +265,8 @@ final class Requests {
         return ifExists(() -> client.stat(path, null)).isPresent();
     }
 
-    private void create(String path, CreateMode mode, InheritedAcl.Use use) {
+    /** Creates a znode without data. Does nothing if it exists, or if its parent has just been removed. */
+    void create(String path, CreateMode mode, InheritedAcl.Use use) {
         List<Acl> newAcl = aclBelow(ZnodePath.parent(path), use);
         try {
             retry(() -> client.create(path, null, mode, newAcl, 0));

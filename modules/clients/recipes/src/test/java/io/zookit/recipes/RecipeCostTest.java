@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -197,6 +198,35 @@ class RecipeCostTest {
                 13,
                 3_000 + 375L * size,
                 () -> Barrier.enter(client, PATH, size + 1).leave());
+    }
+
+    @Test
+    void barrierWhileOthersEnter() throws Throwable {
+        FutureTask<Barrier> entering = WaitingTest.inBackground(() -> Barrier.enter(client, PATH, size + 2));
+        WaitingTest.awaitWatch(client, PATH, entering);
+        // The client's only listing follows its watch.
+        assertCost("wait while others enter", 1, 1_000 + 55L * size, () -> populate("in-" + UUID_PREFIX));
+        assertFalse(entering.isDone());
+        Barrier.enter(others, PATH, size + 2);
+        entering.get();
+    }
+
+    @Test
+    void barrierWhileOthersFinish() throws Throwable {
+        populate("in-" + UUID_PREFIX);
+        String slowest = others.blocking().create(PATH + "/in-0", null, CreateMode.EPHEMERAL);
+        Barrier barrier = Barrier.enter(client, PATH, size + 2);
+        FutureTask<Boolean> leaving = WaitingTest.inBackground(() -> {
+            barrier.leave();
+            return true;
+        });
+        WaitingTest.awaitWatch(client, slowest, leaving);
+        assertCost(
+                "wait while others finish", 0, 1_000, () -> populate(i -> "out-in-%s%010d-".formatted(UUID_PREFIX, i)));
+        assertFalse(leaving.isDone());
+        // A client that is done does not hold up the others, even if it then stalls.
+        others.blocking().create(PATH + "/out-in-0-", null, CreateMode.EPHEMERAL);
+        assertTrue(leaving.get());
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.WatchType;
 import io.zookit.localserver.LocalServer;
+import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import java.nio.file.Path;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What wakes or aborts a waiting thread, and what it leaves behind. */
 @Tag("slow")
@@ -55,7 +58,7 @@ class WaitingTest {
         server.close();
     }
 
-    private static <T> FutureTask<T> inBackground(Callable<T> work) {
+    static <T> FutureTask<T> inBackground(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         new Thread(task).start();
         return task;
@@ -72,7 +75,7 @@ class WaitingTest {
     }
 
     /** Returns when a thread waits for a znode to change, or will never do so. */
-    private static void awaitWatch(Client watcher, String path, FutureTask<?> waiting) {
+    static void awaitWatch(Client watcher, String path, FutureTask<?> waiting) {
         while (!waiting.isDone() && !isWatched(watcher, path)) {
             Thread.onSpinWait();
         }
@@ -154,16 +157,38 @@ class WaitingTest {
     @Test
     void closingABarrierEndsTheWait() throws Exception {
         FutureTask<Barrier> entering = inBackground(() -> Barrier.enter(other, "/barrier", 2));
+        awaitWatch(other, "/barrier", entering);
+        String busy = lastQueueNode("/barrier");
         Barrier barrier = Barrier.enter(client, "/barrier", 2);
         entering.get();
         FutureTask<Boolean> leaving = inBackground(() -> {
             barrier.leave();
             return true;
         });
-        awaitWatch(client, "/barrier", leaving);
+        awaitWatch(client, busy, leaving);
         barrier.close();
         ExecutionException failure = assertThrows(ExecutionException.class, leaving::get);
         assertInstanceOf(IllegalStateException.class, failure.getCause());
+    }
+
+    /** A client of Zookit 1.x marks itself as done under a name that cannot be watched, and then leaves. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBarrierIsLeftWhenTheAwaitedClientIsGone(boolean marksItselfDone) throws Exception {
+        other.blocking().createWithParents("/barrier/in-0", null, CreateMode.EPHEMERAL);
+        Barrier barrier = Barrier.enter(client, "/barrier", 2);
+        FutureTask<Boolean> leaving = inBackground(() -> {
+            barrier.leave();
+            return true;
+        });
+        awaitWatch(client, "/barrier/in-0", leaving);
+        assertFalse(leaving.isDone());
+        if (marksItselfDone) {
+            other.blocking().create("/barrier/out-in-0-unique-", null, CreateMode.EPHEMERAL_SEQUENTIAL);
+        }
+        Client.await(other.delete("/barrier/in-0", Client.ANY_VERSION));
+        assertTrue(leaving.get());
+        assertFalse(isWatched(client, "/barrier/out-in-0-"));
     }
 
     /** The server deletes a queue's znode some time after its last item. */
