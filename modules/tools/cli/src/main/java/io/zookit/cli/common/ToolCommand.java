@@ -25,6 +25,11 @@ public abstract class ToolCommand implements Callable<Integer> {
         return commandLine().getOut();
     }
 
+    /** Returns a view of {@link #out} for long listings, which does not flush each line. The caller must flush either of them at the end. */
+    protected final PrintWriter bufferedOut() {
+        return new PrintWriter(out(), false);
+    }
+
     protected final PrintWriter err() {
         return commandLine().getErr();
     }

@@ -73,9 +73,9 @@ public final class DumpCommand extends DataCommand {
     @Override
     int run(Storage storage, PrintWriter out) {
         if (snapshot == null) {
-            dumpLog(storage, out);
+            dumpLog(storage, bufferedOut());
         } else {
-            dumpSnapshot(storage, snapshot, out);
+            dumpSnapshot(storage, snapshot, bufferedOut());
         }
         return ExitCodes.NORMAL;
     }

@@ -82,7 +82,7 @@ public final class LogFileCommand extends ToolCommand {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = out();
+        PrintWriter out = bufferedOut();
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new ToolException("File doesn't exist or not readable: " + path, ExitCodes.FINDINGS);
         }

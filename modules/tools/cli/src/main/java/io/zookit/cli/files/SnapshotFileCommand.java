@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class SnapshotFileCommand extends ToolCommand {
     private static final int FIRST_INODE = 1001;
+    private static final int HEX_DIGITS_MIN = 14;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US)
             .withZone(ZoneId.systemDefault());
 
@@ -47,7 +48,7 @@ public final class SnapshotFileCommand extends ToolCommand {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = out();
+        PrintWriter out = bufferedOut();
         RecoveredState state = read(file, context(), ExitCodes.INVALID);
         if (json) {
             printJson(state, out);
@@ -117,7 +118,8 @@ public final class SnapshotFileCommand extends ToolCommand {
     }
 
     private static String hex(long number) {
-        return String.format("%#016x", number);
+        String digits = Long.toHexString(number);
+        return "0x" + "0".repeat(Math.max(0, HEX_DIGITS_MIN - digits.length())) + digits;
     }
 
     /** Prints ncdu's export format, in which a directory is an array of its own entry followed by its contents. */

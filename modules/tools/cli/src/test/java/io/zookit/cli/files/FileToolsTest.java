@@ -30,6 +30,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -222,6 +224,37 @@ final class FileToolsTest {
                 json.chars().filter(letter -> letter == ']').count());
         Path copy = Files.copy(snapshot, snapshot.resolveSibling("copy of " + snapshot.getFileName() + ".bak"));
         assertEquals(0, run("snapshot", copy).exitCode(), "a copy may have any name");
+    }
+
+    /** Each flush of standard output is a system call. */
+    @Test
+    void longListingsAreNotFlushedLineByLine() throws IOException {
+        Txn[] creates = IntStream.range(0, 20)
+                .mapToObj(i -> create("/c/" + i, "", i + 1))
+                .toArray(Txn[]::new);
+        Path log = log("files", creates);
+        Path snapshot = snapshot("mapdb");
+        for (List<String> command : List.of(
+                List.of("log", log.toString()),
+                List.of("snapshot", snapshot.toString()),
+                List.of("dump", "files:" + directory.resolve("files")),
+                List.of("dump", "mapdb:" + directory.resolve("converted-mapdb"), "--snapshot"))) {
+            AtomicInteger flushes = new AtomicInteger();
+            StringBuilder flushed = new StringBuilder();
+            StringWriter buffer = new StringWriter() {
+                @Override
+                public void flush() {
+                    flushes.incrementAndGet();
+                    flushed.append(getBuffer());
+                    getBuffer().setLength(0);
+                }
+            };
+            CommandLine line = TestTools.commandLine(Map.of()).setOut(new PrintWriter(buffer, true));
+            assertEquals(0, line.execute(command.toArray(String[]::new)), command::toString);
+            assertTrue(flushed.toString().contains("/c/19"), command::toString);
+            assertEquals("", buffer.toString());
+            assertTrue(flushes.get() < creates.length / 2, command + " has flushed " + flushes + " times");
+        }
     }
 
     @Test
