@@ -1,9 +1,10 @@
 package io.zookit.shell;
 
-import java.util.Locale;
+import java.util.HexFormat;
 
 /** Formats bytes as a hex dump: sixteen per line, with the printable characters alongside. */
 final class HexDump {
+    private static final HexFormat HEX = HexFormat.of();
     private static final int LINE_BYTES = 16;
     private static final String RULE = "+--------+-------------------------------------------------+----------------+";
     private static final String HEAD = "         +-------------------------------------------------+\n"
@@ -21,10 +22,11 @@ final class HexDump {
             StringBuilder characters = new StringBuilder();
             for (int i = start; i < start + LINE_BYTES; i++) {
                 boolean there = i < bytes.length;
-                numbers.append(there ? String.format(Locale.ROOT, " %02x", bytes[i]) : "   ");
+                numbers.append(there ? " " + HEX.toHexDigits(bytes[i]) : "   ");
                 characters.append(there ? readable(bytes[i]) : ' ');
             }
-            text.append(String.format(Locale.ROOT, "%n|%08x|%s |%s|", start, numbers, characters));
+            text.append(
+                    System.lineSeparator() + "|" + HEX.toHexDigits(start) + "|" + numbers + " |" + characters + "|");
         }
         return text.append('\n').append(RULE).toString();
     }
