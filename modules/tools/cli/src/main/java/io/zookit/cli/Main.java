@@ -209,6 +209,7 @@ public final class Main implements ToolContext {
             UnmatchedArgumentException.printSuggestions(invalid, command.getErr());
             if (invalid instanceof UnmatchedArgumentException unmatched
                     && !unmatched.isUnknownOption()
+                    && command.getSubcommands().isEmpty()
                     && command.getCommandSpec().findOption("--server") != null) {
                 command.getErr().println("To name servers, use --server.");
             }

@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
@@ -41,5 +42,6 @@ class HelpTest {
         assertTrue(run(2, "backup", "zk1:2181", "nightly").get(0).contains("nightly"));
         assertTrue(run(2, "slow", "zk1").get(0).contains("zk1"));
         assertEquals("To name servers, use --server.", run(2, "slow", "zk1").get(1));
+        assertFalse(run(2, "doctor").contains("To name servers, use --server."));
     }
 }
