@@ -134,7 +134,7 @@ install_plugin() {
 
 install() {
   local source moved_jars=""
-  rm -f "$checksum_file" "$home"/{,client-,tool-}classes.jsa
+  rm -f "$checksum_file" "$home"/*classes.jsa
   mkdir -p "$home"/{lib,plugins,optional-plugins}
   set_aside_jars "$built/lib" "$home"/lib/zookit-*.jar
   for source in "$built"/* "$root"/assembly/repository/target/repository; do

@@ -49,7 +49,7 @@ export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-0}"
 
 # mmdebstrap gives no file a later time than this. An archive of classes counts only for jars whose time is that which they had when it was
 # made, so they get theirs before.
-tar -C "$distribution" --exclude=./classes.jsa --exclude=./client-classes.jsa --exclude=./tool-classes.jsa --mtime="@$SOURCE_DATE_EPOCH" -cf "$work/distribution.tar" .
+tar -C "$distribution" --exclude='./*classes.jsa' --mtime="@$SOURCE_DATE_EPOCH" -cf "$work/distribution.tar" .
 # The hook's own shell fills in $1, the directory of the new root.
 mmdebstrap --quiet --variant=essential \
   --include=openjdk-25-jre-headless,ca-certificates,netcat-openbsd,passwd,wget,procps \

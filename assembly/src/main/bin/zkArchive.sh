@@ -1,15 +1,13 @@
 #!/usr/bin/env bash
 # Usage: zkArchive.sh [--config DIR]
 #
-# Builds the class archives, which shorten startup: the server's ahead-of-time (AOT) cache, and a class data sharing (CDS)
+# Builds the class archives, which shorten startup: the server's ahead-of-time (AOT) caches, and a class data sharing (CDS)
 # archive for each of zkCli.sh and zkTool.sh. "zkServer.sh start" runs this script after the first start of a distribution and after Java or
 # the jars have changed; run it yourself if the server is started in another way. It records a server with a standard storage engine, a
 # temporary data directory and a free loopback port. A new archive replaces the old one once it is complete, and is used as long as it matches.
 #
 # The recorded server loads your plugins with their settings, except those for storage, consensus, metrics and management. No archive is built if
 # the installation is read-only or has no standard storage or consensus plugin, if its path contains a space, or with ZOO_CLASS_ARCHIVE=none.
-# The JVM ignores the archive after you add an agent, JMX, a module option, a CLASSPATH or a jar for logging, until you run this script with that
-# configuration. The server then starts more slowly than with ZOO_CLASS_ARCHIVE=none, because the JVM does not fall back to the JDK's own archive.
 # With ZGC or a heap of 32 GB or more, also put -XX:-UseCompressedOops in JVMFLAGS. The server uses no archive if you size the young generation.
 #
 # Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.
@@ -57,7 +55,7 @@ if ! (set -C && echo $$ > "$busy") 2> /dev/null; then
 fi
 work="$(mktemp -d)"
 new="$archive.new"
-trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool}-classes.jsa.new' EXIT
+trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool,linked}-classes.jsa.new' EXIT
 original="" text=""
 if ! read_text "$ZOOCFG"; then
   echo "no archive: $ZOOCFG $not_text" >&2
@@ -101,11 +99,9 @@ fi
 # The options of the server, but for those that would take its memory a second time, its ports or the files of its logs.
 read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
 inspect_user_flags
-# Java rejects a cache of linked classes if an agent or JMX adds a module, and the recorded server runs without those.
+links_classes=yes
+accepts_linked_classes || links_classes=no
 JVMFLAGS=""
-if starts_jmx || [[ "${all_user_flags[*]}" =~ -javaagent|-agent(lib|path)|-Dcom\.sun\.management ]]; then
-  JVMFLAGS=-XX:-AOTClassLinking
-fi
 for flag in "${user_flags[@]}"; do
   case "$flag" in
     -javaagent* | -agent* | -Xlog* | -Xm* | *HeapSize=* | *NewSize=* | *RAMPercentage=* | *PreTouch | *FlightRecording* | -Dcom.sun.management.*) ;;
@@ -150,7 +146,8 @@ request="$work/data/snapshot-request"
 # zkCli.sh and zkTool.sh each have an archive of their own, of typical commands with this server.
 client="$ZOOKEEPER_PREFIX/client-classes.jsa"
 tool="$ZOOKEEPER_PREFIX/tool-classes.jsa"
-rm -f "$client.new" "$tool.new"
+linked="$ZOOKEEPER_PREFIX/linked-classes.jsa"
+rm -f "$client.new" "$tool.new" "$linked.new"
 run_tool() {
   JVMFLAGS="" CLIENT_JVMFLAGS="$1" "$ZOOBINDIR/zkTool.sh" --config "$work" status --server "127.0.0.1:$port" "${@:2}" > /dev/null 2>&1
 }
@@ -168,22 +165,28 @@ done
 kill "$server"
 wait "$server"
 
-# Cached adapters are machine code for this processor, and would crash a server that runs an image on another one.
-JVMFLAGS+=" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"
-if ! JVMFLAGS="$JVMFLAGS -XX:AOTMode=create -XX:AOTConfiguration=$new.recording -XX:AOTCache=$new" \
-  "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 || [ ! -f "$new" ]; then
-  echo "no archive: Java could not write $new" >&2
-  tail -n 20 "$work/output" >&2
-  exit 1
-fi
+# Creates a cache from the recording, or exits. Arguments: the file, and the option for linking.
+create_cache() {
+  # Cached adapters are machine code for this processor, and would crash a server that runs an image on another one.
+  local options="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:AOTMode=create -XX:AOTConfiguration=$new.recording -XX:AOTCache=$1 $2"
+  if ! JVMFLAGS="$JVMFLAGS $options" "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 ||
+    [ ! -f "$1" ]; then
+    echo "no archive: Java could not write $1" >&2
+    tail -n 20 "$work/output" >&2
+    exit 1
+  fi
+}
+# The linked cache is faster. The other one remains valid when an agent, JMX or a class path is added.
+create_cache "$new" -XX:-AOTClassLinking
+[ "$links_classes" = no ] || create_cache "$linked.new" -XX:+AOTClassLinking
 # Only a static CDS archive can hold picocli, whose class files have an old version. It cannot if a listed lambda, or its class, links it.
 # The two lists number their classes differently, and the JDK's own class loaders need no numbers.
 if ! sed -E '/^@.*(picocli\/|io\/zookit\/cli\/Main )| source: /d; s/ id: [0-9]+$//' "$new.tool" "$new.json" > "$new.tool.list" 2> /dev/null ||
   ! run_tool "-XX:+UseG1GC -Xshare:dump -XX:SharedClassListFile=$new.tool.list -XX:SharedArchiveFile=$tool.new"; then
   rm -f "$tool.new"
 fi
-# zkTool.sh takes its archive for current if the server's is.
-rm -f "$tool"
+# The scripts treat these two as current if classes.jsa is.
+rm -f "$tool" "$linked"
 chmod u+w "$new"
 printf '\n%s\n' "$class_archive_trailer" >> "$new"
 # Root may make it for a server of another user, and with a umask of its own.
@@ -191,7 +194,7 @@ chmod a=r "$new"
 # Java trusts what is in it, so all of it is on the disk before it counts.
 sync "$new" 2> /dev/null || sync
 mv -f "$new" "$archive"
-# Without these, the tools only start more slowly.
-for file in "$client" "$tool"; do
+# Without these, the programs only start more slowly.
+for file in "$client" "$tool" "$linked"; do
   [ ! -f "$file.new" ] || { chmod a+r "$file.new" && { sync "$file.new" 2> /dev/null || sync; } && mv -f "$file.new" "$file"; }
 done

@@ -634,6 +634,14 @@ use_class_archive() {
   is_class_archive_from_here && LC_ALL=C grep -qaF "VM ($java_release" "$archive" 2> /dev/null
 }
 
+# Returns whether Java would accept a cache of linked classes, which requires the server's default modules and an empty class path. Agents and JMX add
+# modules. Call after inspect_user_flags.
+accepts_linked_classes() {
+  local agents='-javaagent|-agent(lib|path)|-Xrun|-Dcom\.sun\.management|-XX:StartFlightRecording'
+  local modules='--(add-|patch-module|limit-modules|upgrade-module-path|enable-native-access)|-Xbootclasspath|-Djava\.system\.class\.loader'
+  ! starts_jmx && [ -z "$ZOO_LOGGING_CLASSPATH$foreign_path" ] && [[ ! "${all_user_flags[*]}" =~ $agents|$modules ]]
+}
+
 # The server runs from its module path, and uses the caller's CLASSPATH only for logging. The new CLASSPATH is for scripts that source this file
 # and then run one of ZooKeeper's main classes. It is not exported, so that it does not reach the server.
 # A foreign jar may have classes of the same names, so the own jars precede it.

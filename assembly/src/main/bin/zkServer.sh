@@ -306,7 +306,9 @@ build_java_command() {
   add_heap_options
   if ! conflicts_with_aot_cache && use_class_archive; then
     # Built by zkArchive.sh. The JVM validates it further, and runs without it if it does not match.
-    java_command+=("-XX:AOTCache=$ZOOKEEPER_PREFIX/classes.jsa" "$quiet_class_archive")
+    local cache="$ZOOKEEPER_PREFIX/linked-classes.jsa"
+    [ -f "$cache" ] && [ -z "$logging_path" ] && accepts_linked_classes || cache="$ZOOKEEPER_PREFIX/classes.jsa"
+    java_command+=("-XX:AOTCache=$cache" "$quiet_class_archive")
   fi
   # Libraries in plugins use native code and sun.misc.Unsafe, about which Java would warn. The kernel passes native access on to the plugins.
   java_command+=(--enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow)

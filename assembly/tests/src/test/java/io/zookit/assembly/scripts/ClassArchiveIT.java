@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +126,7 @@ class ClassArchiveIT {
         assertArchived(loadedByMember, "io.zookit.zab.ZabNode ");
 
         assertOtherOptionsCostOnlySpeed(kit);
+        assertLaterAdditionsKeepAnArchive(kit);
 
         // In a copy, the archived classes would keep their old location, and Logback's sealed packages would fail to
         // load.
@@ -210,10 +212,31 @@ class ClassArchiveIT {
         }
     }
 
+    /** Java rejects the linked cache with each of these additions, and would then load every class from its jar. */
+    private void assertLaterAdditionsKeepAnArchive(Distribution kit) throws Exception {
+        assertTrue(printedCommand(kit).contains("/linked-classes.jsa"));
+        for (Map<String, String> addition : List.of(
+                Map.of("CLASSPATH", Files.createDirectory(directory.resolve("appenders")).toString()),
+                Map.of("JMXLOCALONLY", "false"),
+                Map.of("JVMFLAGS", "--add-modules=java.instrument"),
+                Map.of("JVMFLAGS", "--add-opens=java.base/java.net=ALL-UNNAMED"))) {
+            Map<String, String> environment = new HashMap<>(addition);
+            Path loaded = directory.resolve("loaded-with-addition");
+            Files.deleteIfExists(loaded);
+            environment.put("SERVER_JVMFLAGS", "--dry-run -Xlog:class+load:file=" + loaded);
+            assertDone(kit, environment, "start-foreground");
+            assertArchived(loaded, "org.apache.zookeeper.server.quorum.QuorumPeerMain ");
+        }
+    }
+
     private boolean usesArchive(Distribution kit) throws Exception {
+        return printedCommand(kit).contains("AOTCache");
+    }
+
+    private String printedCommand(Distribution kit) throws Exception {
         try (Running command = run(kit, Map.of(), "print-cmd")) {
             assertEquals(0, command.exitCode(), command::text);
-            return command.text().contains("AOTCache");
+            return command.text();
         }
     }
 
