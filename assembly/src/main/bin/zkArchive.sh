@@ -121,8 +121,9 @@ export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CON
 export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
 unset ZOO_FOOTPRINT ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
-# The method profiles of this short run would make the compiled code of a busy server slower.
-JVMFLAGS="$JVMFLAGS -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTMode=record -XX:AOTConfiguration=$new.recording" \
+# The cache lists the methods that were compiled, so that a server compiles them early. At level 2 it has no profiles of them, which would make the
+# optimized code of a busy server slower.
+JVMFLAGS="$JVMFLAGS -XX:TieredStopAtLevel=2 -XX:AOTMode=record -XX:AOTConfiguration=$new.recording" \
   "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
 server=$!
 tenths=0
