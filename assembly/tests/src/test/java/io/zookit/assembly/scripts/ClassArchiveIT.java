@@ -216,7 +216,9 @@ class ClassArchiveIT {
     private void assertLaterAdditionsKeepAnArchive(Distribution kit) throws Exception {
         assertTrue(printedCommand(kit).contains("/linked-classes.jsa"));
         for (Map<String, String> addition : List.of(
-                Map.of("CLASSPATH", Files.createDirectory(directory.resolve("appenders")).toString()),
+                Map.of(
+                        "CLASSPATH",
+                        Files.createDirectory(directory.resolve("appenders")).toString()),
                 Map.of("JMXLOCALONLY", "false"),
                 Map.of("JVMFLAGS", "--add-modules=java.instrument"),
                 Map.of("JVMFLAGS", "--add-opens=java.base/java.net=ALL-UNNAMED"))) {
