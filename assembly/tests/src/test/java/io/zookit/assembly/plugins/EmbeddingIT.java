@@ -1,6 +1,7 @@
 package io.zookit.assembly.plugins;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -95,6 +96,8 @@ class EmbeddingIT {
         try (Running program = Running.start(project, Map.of(), List.of(java(), "-cp", SHADED, "Registry"))) {
             assertServes(program);
             assertTrue(program.text().contains("INFO io.zookit."), program.text());
+            // Java warns in this form about native access and sun.misc.Unsafe.
+            assertFalse(program.text().contains("has been called by io.zookit."), program.text());
         }
         assertTwoOfThreeMembersServe(project);
         // The relocated libraries write the same formats as those of the distribution.

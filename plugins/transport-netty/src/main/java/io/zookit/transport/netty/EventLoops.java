@@ -65,7 +65,7 @@ final class EventLoops {
     private static boolean usesEpoll(NettySettings.Polling polling) {
         return switch (polling) {
             case OFF -> false;
-            case AUTO -> Epoll.isAvailable();
+            case AUTO -> !isRelocated() && Epoll.isAvailable();
             case ON -> {
                 if (!Epoll.isAvailable()) {
                     Throwable reason = Epoll.unavailabilityCause();
@@ -77,6 +77,11 @@ final class EventLoops {
                 yield true;
             }
         };
+    }
+
+    /** The copy of Netty in zookit-embedded has no native library, and Java would warn about the attempt to load one. */
+    private static boolean isRelocated() {
+        return Epoll.class.getName().startsWith("io.zookit.shaded.");
     }
 
     MultiThreadIoEventLoopGroup group() {
