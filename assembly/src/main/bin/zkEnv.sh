@@ -120,7 +120,8 @@ log_property='-Dzookeeper\.(log\.|root\.logger)'
 # have read the same file.
 print_unset_properties() {
   local name options="${1:-} ${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
-  for name in $(LC_ALL=C tr -d '\000' | LC_ALL=C grep -avE '^[[:space:]]*#|CLIENT_JVMFLAGS' | LC_ALL=C grep -aoE -- "${server_property}[[:alnum:]._-]*=" | sort -u); do
+  for name in $(LC_ALL=C tr -d '\000' | LC_ALL=C sed -E "/^[[:space:]]*#|CLIENT_JVMFLAGS/d; s/[[:space:]]#[^\"']*\$//" |
+    LC_ALL=C grep -aoE -- "${server_property}[[:alnum:]._-]*=" | sort -u); do
     [[ "$options" == *"$name"* || "$name" =~ ^$log_property ]] || printf ' %s' "${name%=}"
   done
 }

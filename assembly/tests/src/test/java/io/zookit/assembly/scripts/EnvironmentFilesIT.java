@@ -49,6 +49,7 @@ class EnvironmentFilesIT {
                 "\ufeff# options\r\n%s=\"-Da=b \\\r\n %s\"\r\n",
                 "# options\r%s=%s\r",
                 "ZOO_LOG4J_PROP=INFO, CONSOLE\nHOST=$(no-such-program)\n%s=\"%s $(false)\"\n",
+                "no-such-program\n%s=%s # -Dzookeeper.skipACL=yes\n",
                 "echo false > nested; . ./nested\ndeclare -x %s=%s\n[ -n '' ] && export UNUSED=1\n")) {
             Files.writeString(file, text.formatted(variable, SETTING));
             run(PRINT_COMMAND).expect(0, SETTING + " ");
