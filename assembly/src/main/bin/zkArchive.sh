@@ -62,7 +62,7 @@ if ! read_text "$ZOOCFG"; then
   exit 1
 fi
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
-printf '%s\n' "$text" | LC_ALL=C sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]=:]/d' \
+printf '%s\n' "$text" | LC_ALL=C sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]=:]/d' \
   > "$work/zoo.cfg"
 printf '\n%s\n' "dataDir=$work/data" "dataLogDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
 # Other plugins may write to places that their settings name. These lines override both earlier ones and system properties.
@@ -95,6 +95,7 @@ if [ ! -d "$ZOOPLUGINDIR/storage-$storage" ] || [ ! -d "$ZOOPLUGINDIR/consensus-
   echo "no archive: $ZOOPLUGINDIR lacks a standard storage or consensus plugin" >&2
   exit 1
 fi
+echo "plugin.consensus=$consensus" >> "$work/zoo.cfg"
 
 # The options of the server, but for those that would take its memory a second time, its ports or the files of its logs.
 read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
