@@ -310,7 +310,10 @@ build_java_command() {
     [ -f "$cache" ] && [ -z "$logging_path" ] && accepts_linked_classes || cache="$ZOOKEEPER_PREFIX/classes.jsa"
     java_command+=("-XX:AOTCache=$cache" "$quiet_class_archive")
     # Java 25 postpones the optimization of methods that were not hot in the recorded run. Later releases do not have these options.
-    [ "${java_release%%.*}" != 25 ] || add_default_options -XX:+UnlockDiagnosticVMOptions -XX:Tier{0,2}ProfileDelayFactor=1
+    if [ "${java_release%%.*}" = 25 ]; then
+      java_command+=(-XX:+UnlockDiagnosticVMOptions)
+      add_default_options -XX:Tier{0,2}ProfileDelayFactor=1
+    fi
   fi
   # Libraries in plugins use native code and sun.misc.Unsafe, about which Java would warn. The kernel passes native access on to the plugins.
   java_command+=(--enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow)

@@ -196,9 +196,11 @@ class ClassArchiveIT {
         ToolRun.of(directory, Map.of(), command).expect(1, "lacks a standard storage");
     }
 
-    /** Java rejects the archive with the first options, and would refuse to start with it and one of the last three. */
+    /** These options overlap with those for the archive, make Java reject it, or would stop a startup that uses it. */
     private void assertOtherOptionsCostOnlySpeed(Distribution kit) throws Exception {
         for (String option : List.of(
+                "-XX:+UnlockDiagnosticVMOptions -XX:+DebugNonSafepoints",
+                "-XX:-UnlockDiagnosticVMOptions",
                 "-XX:-UseCompressedOops",
                 "-XX:+UseCompactObjectHeaders",
                 "--add-modules=java.instrument",
