@@ -18,6 +18,7 @@ import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageInventory;
+import io.zookit.storagehost.MapdbLayout;
 import io.zookit.storagehost.StoredData;
 import io.zookit.wire.MemberQuery;
 import java.nio.file.Path;
@@ -215,12 +216,11 @@ public final class PurgeCommand extends ToolCommand {
         DateFormat time = DateFormat.getDateTimeInstance();
         before.keySet().removeAll(Set.copyOf(after));
         before.forEach((file, changed) -> out().println("Removing file: " + time.format(changed) + "\t" + file));
-        List<Long> named = zxids(after, "snapshot.");
-        // Only the storage can interpret other file names, and recognize the placeholder of mapdb at zxid 0.
-        Optional<StorageArchive> archive = after.isEmpty() || named.contains(0L) ? storage.archive() : Optional.empty();
+        // Only the storage can interpret other file names.
+        Optional<StorageArchive> archive = after.isEmpty() ? storage.archive() : Optional.empty();
         archive.ifPresentOrElse(
                 files -> printKept(files.snapshots().zxids(), logFiles(storage)),
-                () -> printKept(named, zxids(after, "log.")));
+                () -> printKept(zxids(after, "snapshot."), zxids(after, "log.")));
     }
 
     /** Returns a message if the log could not be deleted. */
@@ -254,6 +254,7 @@ public final class PurgeCommand extends ToolCommand {
     private static List<Long> zxids(List<Path> files, String prefix) {
         return files.stream()
                 .filter(file -> file.getFileName().toString().startsWith(prefix))
+                .filter(file -> MapdbLayout.describePlaceholder(file).isEmpty())
                 .map(StoredData::zxidOf)
                 .distinct()
                 .sorted((one, other) -> Long.compare(other, one))
