@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: results.sh [SECTION...]
 #
-# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about 55 minutes on two cores.
+# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about an hour on two cores.
 # It continues after a failure, and then exits with 1. Progress goes to standard error.
 #
 # Needs an otherwise idle Linux machine with 12 GB of memory, etcd on the PATH, and what compare.sh --delays needs; see METHOD.md.
@@ -12,7 +12,7 @@ esac
 cd "$(dirname "$0")"
 
 sections=(three-servers java-clients tls delays one-server large-values lone-requests digest-acls migrated-members frozen-leader availability capacity
-  footprint large-trees old-directories tools test-server etcd gateway)
+  footprint large-trees tools test-server etcd gateway)
 for name in "$@"; do
   if [[ " ${sections[*]} " != *" $name "* ]]; then
     echo "There is no section named $name. The sections are: ${sections[*]}" >&2
@@ -52,16 +52,15 @@ measure() {
       ;;
     java-clients) ./compare.sh --all --servers zookit,apache --only curator-cache@3,shared-session@3,zookit-session@3 ;;
     tls) ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 ;;
-    delays) ./compare.sh --delays ;;
+    delays) ./compare.sh --delays | sed -E '/achieved (packet delay|fsync)/,+1d' ;;
     one-server) ./compare.sh --all --only get-100,set-100,watches,discovery ;;
-    large-values) ./compare.sh --all --servers zookit,apache --warm-up 8 --only set-100k-4x4,get-100k-4x4,set-900k-4x2,get-900k-4x2 ;;
+    large-values) ./compare.sh --all --servers zookit,apache --warm-up 8 --only set-100k-4x4,get-100k-4x4,set-900k-4x2,get-900k-4x2 | columns 1 2 5 ;;
     lone-requests) ./compare.sh --all --servers zookit,apache --only cold-paused-get,cold-paused-set ;;
     digest-acls) ./compare.sh --all --servers zookit,apache --only get-100,digest-100 | columns 1 2 5 ;;
     migrated-members) ./compare.sh --all --servers zookit-files,zookit --only set-100@3,set-100-1x1@3 | columns 1 2 5 ;;
     frozen-leader) ./compare.sh --freeze --rounds 3 | grep '^|' | columns 1 3 ;;
     footprint) ./compare.sh --footprint --rounds 2 --seconds 30 | columns 1 2 3 4 5 6 ;;
     large-trees) ./compare.sh --large --znodes 5000000 --java -Xmx4g --servers zookit,apache --only restart:1,heap:1,crash:1 --seconds 10 ;;
-    old-directories) ./compare.sh --old-directory --rounds 3 --seconds 3 --warm-up 3 ;;
     tools) ./compare.sh --tools --servers zookit --znodes 200000 ;;
     test-server) ./test-server.sh ;;
     etcd) ./compare.sh --etcd --servers zookit | columns 1 2 4 5 ;;
