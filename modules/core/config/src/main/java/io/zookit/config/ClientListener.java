@@ -68,7 +68,7 @@ record ClientListener(
         return new ClientListener(host, ownPort, Optional.empty(), contradiction(key, own.get(), serverId.isPresent()));
     }
 
-    /** Returns whether an embedded server has a default port and no address, so that nobody has asked to expose it. */
+    /** Returns whether an embedded server has a default port and no address, in which case it listens on loopback. */
     private static boolean isUnconfigured(Map<String, ConfigEntry> entries) {
         ConfigEntry port = entries.get(BasicKey.CLIENT_PORT.key());
         return port != null
