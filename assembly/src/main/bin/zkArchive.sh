@@ -102,6 +102,7 @@ read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
 inspect_user_flags
 links_classes=yes
 accepts_linked_classes || links_classes=no
+class_archive_trailer+="$(print_class_path_checksum)"
 JVMFLAGS=""
 for flag in "${user_flags[@]}"; do
   case "$flag" in

@@ -18,6 +18,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,6 +154,39 @@ class ClassArchiveIT {
                 "OpenJDK 64-Bit Server VM (11.0.2+9)\narchive of %1$s/lib and %1$s/plugins\n"
                         .formatted(kit.directory().toRealPath()));
         assertFalse(usesArchive(kit));
+    }
+
+    /** Archives and copies preserve the modification time, so a replacement can be older than the class archive. */
+    @Test
+    void replacingAJarOfTheClassPathInvalidatesTheArchive() throws Exception {
+        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
+        ZooCfg.write(directory, Ports.free());
+        Path inLib = writeOldJar(kit.lib().resolve("appender.jar"), "first");
+        Path onClassPath = writeOldJar(directory.resolve("encoder.jar"), "first");
+        Files.writeString(directory.resolve("java.env"), "CLASSPATH=" + onClassPath);
+        try (Running archive = startArchiving(kit)) {
+            assertEquals(0, archive.exitCode(Running.PATIENCE.multipliedBy(5)), archive::text);
+        }
+        for (Path jar : List.of(inLib, onClassPath)) {
+            assertTrue(usesArchive(kit));
+            writeOldJar(jar, "second");
+            assertFalse(usesArchive(kit), jar::toString);
+            writeOldJar(jar, "first");
+        }
+    }
+
+    private static Path writeOldJar(Path jar, String entryName) throws Exception {
+        try (ZipOutputStream output = new ZipOutputStream(Files.newOutputStream(jar))) {
+            ZipEntry entry = new ZipEntry(entryName);
+            entry.setTime(0);
+            output.putNextEntry(entry);
+        }
+        return Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    }
+
+    private Running startArchiving(Distribution kit) {
+        return Running.start(
+                directory, Map.of(), List.of(kit.directory() + "/bin/zkArchive.sh", "--config", directory.toString()));
     }
 
     /** The session plugin ends the startup early, with a list of all selected plugins that are missing. */
