@@ -55,7 +55,12 @@ if ! (set -C && echo $$ > "$busy") 2> /dev/null; then
 fi
 work="$(mktemp -d)"
 new="$archive.new"
-trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool,linked}-classes.jsa.new' EXIT
+clean_up() {
+  # The recorded server is a background job, so it ignores Ctrl+C. After SIGTERM, it would still write its recording.
+  { kill -9 $(jobs -pr) && wait; } 2> /dev/null
+  rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool,linked}-classes.jsa.new
+}
+trap clean_up EXIT
 original="" text=""
 if ! read_text "$ZOOCFG"; then
   echo "no archive: $ZOOCFG $not_text" >&2

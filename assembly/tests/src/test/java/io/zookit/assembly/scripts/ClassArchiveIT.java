@@ -18,6 +18,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -182,6 +183,30 @@ class ClassArchiveIT {
             output.putNextEntry(entry);
         }
         return Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    }
+
+    @Test
+    void anInterruptedScriptStopsTheTrainingServer() throws Exception {
+        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
+        ZooCfg.write(directory, Ports.free());
+        try (Running archive = startArchiving(kit)) {
+            Waiting.until(() -> trainingServer(archive).isPresent(), archive::text);
+            ProcessHandle server = trainingServer(archive).orElseThrow();
+            try {
+                archive.terminate();
+                archive.exitCode();
+                assertFalse(server.isAlive());
+            } finally {
+                server.destroyForcibly();
+            }
+        }
+    }
+
+    private static Optional<ProcessHandle> trainingServer(Running script) {
+        return ProcessHandle.of(script.pid()).stream()
+                .flatMap(ProcessHandle::children)
+                .filter(child -> child.info().commandLine().orElse("").contains("-XX:AOTMode=record"))
+                .findFirst();
     }
 
     private Running startArchiving(Distribution kit) {
