@@ -125,7 +125,10 @@ class TakeoverIT {
 
     private String takeover(int exitCode, List<String> members, String... options) throws Exception {
         List<String> words = new ArrayList<>(List.of(
-                DISTRIBUTION.directory().resolve("bin/zkTool.sh").toString(), "takeover", String.join(",", members)));
+                DISTRIBUTION.directory().resolve("bin/zkTool.sh").toString(),
+                "takeover",
+                "--server",
+                String.join(",", members)));
         words.addAll(List.of(options));
         try (Running run = Running.start(directory, Map.of("ZK_SERVER_HEAP", "64"), words)) {
             int actual = run.exitCode(Running.PATIENCE.multipliedBy(5));

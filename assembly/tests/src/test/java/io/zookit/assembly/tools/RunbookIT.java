@@ -220,7 +220,7 @@ class RunbookIT {
 
     private void migrationAndUpgrade() throws Exception {
         ensemble.select(2);
-        String plan = ensemble.shell("zkTool.sh takeover --back $SERVERS")
+        String plan = ensemble.shell("zkTool.sh takeover --back --server $SERVERS")
                 .expect(1, "Apache ZooKeeper cannot read the storage")
                 .text();
         assertFalse(plan.contains("does not let clients read"), plan);

@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Migrates a running ensemble from Apache ZooKeeper to Zookit, or back. */
 @Command(
@@ -45,9 +44,6 @@ import picocli.CommandLine.Parameters;
 public final class TakeoverCommand extends EnsembleCommand {
     private static final int MIGRATION_COMMANDS = 4;
     private static final String NO_CHECK = "true";
-
-    @Parameters(arity = "0..1", hidden = true)
-    private @Nullable String servers;
 
     @Option(
             names = "--check-zookit",
@@ -154,10 +150,7 @@ public final class TakeoverCommand extends EnsembleCommand {
 
     /** Returns the connection to the given members, or else to all members of the local configuration. */
     private ConnectionSettings connection() {
-        Map<String, String> properties = new HashMap<>(context().properties());
-        if (servers != null) {
-            properties.put(ToolTarget.VARIABLE, servers);
-        }
+        Map<String, String> properties = context().properties();
         if (serverOptions().named(properties).isPresent()) {
             return serverOptions().connection(properties, commandLine());
         }

@@ -55,7 +55,7 @@ class TakeoverCommandTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread member = new Thread(() -> refuse(server));
             member.start();
-            assertEquals(1, execute("127.0.0.1:" + server.getLocalPort()));
+            assertEquals(1, execute("--server", "127.0.0.1:" + server.getLocalPort()));
             member.join();
         }
         assertTrue(text().contains("Add srvr to 4lw.commands.whitelist"), this::text);
@@ -67,9 +67,10 @@ class TakeoverCommandTest {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             member = "127.0.0.1:" + port.getLocalPort();
         }
-        assertEquals(1, answering("end\n", member));
+        assertEquals(1, answering("end\n", "--server", member));
         assertFalse(text().contains("start Zookit on that member"), this::text);
         String[] words = {
+            "--server",
             member,
             "--stop-apache",
             "false",
@@ -97,9 +98,10 @@ class TakeoverCommandTest {
 
     @Test
     void invalidArgumentsChangeNothing() {
-        assertEquals(2, execute("zk1:none"));
-        assertEquals(2, execute("zk1", "--patience", "long"));
-        assertEquals(2, execute("zk1", "--stop", "x"));
-        assertEquals(2, execute("zk1", "--stop-apache", "x"));
+        assertEquals(2, execute("zk1"));
+        assertEquals(2, execute("--server", "zk1:none"));
+        assertEquals(2, execute("--server", "zk1", "--patience", "long"));
+        assertEquals(2, execute("--server", "zk1", "--stop", "x"));
+        assertEquals(2, execute("--server", "zk1", "--stop-apache", "x"));
     }
 }
