@@ -27,7 +27,8 @@ final class Migration {
     private static final String OLD_FOLDER = "mapdb-1";
     private static final String MAPDB_NAMES =
             "log.???????????????? snapshot.???????????????? value.* history.* dataLogDir";
-    private static final String ZOOKEEPER_NAMES = "$(ls | grep -E '^((log|snapshot)[.][0-9a-f]{1,15}|[a-z]+Epoch)$')";
+    private static final String ZOOKEEPER_NAMES =
+            "$(ls | grep -E '^((log|snapshot)[.][0-9a-f]{1,15}|[a-z]+Epoch|dataLogDir)$')";
 
     private enum Format {
         FILES("files"),

@@ -229,6 +229,20 @@ class FlatLayoutTest {
         assertServesEverything(mapdb);
     }
 
+    /** The converted data has no log yet, but the restored marker records the log of the old files. */
+    @Test
+    void theRemedyForOldFilesBesideAConversionIncludesTheirMarker() throws IOException {
+        Server server = filled(server("server", Layout.FILES), znodes).set("plugin.storage", "mapdb");
+        String oldNames = "(txn/)?version-2/((log|snapshot)\\.\\p{XDigit}{1,15}|dataLogDir)";
+        DirectoryImage old = filesOf(server, oldNames);
+        server.convertFrom("files", "--set-aside").expect(0, "compared: ");
+        unpack(old, server);
+
+        server.tool("check-config").expect(2, "To keep mapdb, move acceptedEpoch, currentEpoch, dataLogDir, and");
+        delete(server, oldNames);
+        assertServesEverything(server);
+    }
+
     @Test
     void aCompressedSnapshotIsIgnoredOnlyBesideANewerOne() throws IOException {
         Server server = filled(filledIn(MapdbLayout.FLAT), znodes);

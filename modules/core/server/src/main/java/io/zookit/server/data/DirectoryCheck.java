@@ -233,7 +233,7 @@ final class DirectoryCheck {
                 + (!shareFolder
                         ? " Keep one, and move the directories of the other out of dataDir and dataLogDir."
                         : MapdbLayout.of(config) == MapdbLayout.FLAT
-                                ? " To keep mapdb, move acceptedEpoch, currentEpoch, and the logs and snapshots with fewer than 16 digits in their names out of each version-2."
+                                ? " To keep mapdb, move acceptedEpoch, currentEpoch, dataLogDir, and the logs and snapshots with fewer than 16 digits in their names out of each version-2."
                                         + " To keep files, move those with 16 digits, value.*, history.* and dataLogDir."
                                 : " To keep files, move each version-2/mapdb-1 out of dataDir and dataLogDir. To keep mapdb, move only the files that are directly in version-2.");
     }
