@@ -6,8 +6,9 @@
 # the jars have changed; run it yourself if the server is started in another way. It records a server with a standard storage engine, a
 # temporary data directory and a free loopback port. A new archive replaces the old one once it is complete, and is used as long as it matches.
 #
-# The recorded server loads your plugins with their settings, except those for storage, consensus, metrics and management. No archive is built if
-# the installation is read-only or has no standard storage or consensus plugin, if its path contains a space, or with ZOO_CLASS_ARCHIVE=none.
+# The recorded server has no class path. It loads your plugins with their settings, except those for storage, consensus, metrics and management.
+# No archive is built if the installation is read-only or has no standard storage or consensus plugin, if its path contains a space, or with
+# ZOO_CLASS_ARCHIVE=none.
 # With ZGC or a heap of 32 GB or more, also put -XX:-UseCompressedOops in JVMFLAGS. The server uses no archive if you size the young generation.
 #
 # Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.
@@ -107,17 +108,18 @@ read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
 inspect_user_flags
 links_classes=yes
 accepts_linked_classes || links_classes=no
-class_archive_trailer+="$(print_class_path_checksum)"
 JVMFLAGS=""
 for flag in "${user_flags[@]}"; do
   case "$flag" in
     -javaagent* | -agent* | -Xlog* | -Xm* | *HeapSize=* | *NewSize=* | *RAMPercentage=* | *PreTouch | *FlightRecording* | -Dcom.sun.management.*) ;;
-    -Xshare:* | -XX:SharedArchiveFile=* | -XX:AOT*) ;;
+    -Xshare:* | -XX:SharedArchiveFile=* | -XX:AOT* | -Dlogback.configurationFile=*) ;;
     *[[:space:]]*\'*) JVMFLAGS="$JVMFLAGS \"$flag\"" ;;
     *[[:space:]]*) JVMFLAGS="$JVMFLAGS '$flag'" ;;
     *) JVMFLAGS="$JVMFLAGS $flag" ;;
   esac
 done
+# Java 25.0.3 does not validate the class path of an AOT cache (JDK-8377932), and would run the cached classes of a jar that has been replaced.
+JVMFLAGS="$JVMFLAGS -Djava.class.path="
 
 rm -f "$new" "$new".*
 : > "$work/output"
@@ -125,7 +127,7 @@ rm -f "$new" "$new".*
 # taken back.
 export JVMFLAGS SERVER_JVMFLAGS="" ZK_SERVER_HEAP=256
 export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CONSOLE,ROLLINGFILE ZOO_CLASS_ARCHIVE=none JMXDISABLE=true
-export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
+export ZOOLIBDIR ZOOPLUGINDIR
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
 unset ZOO_FOOTPRINT ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
 # The cache lists the methods that were compiled, so that a server compiles them early. At level 2 it has no profiles of them, which would make the

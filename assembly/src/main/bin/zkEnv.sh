@@ -618,19 +618,7 @@ select_jars() {
 # classes then keep their old location, and sealed packages fail to load.
 class_archive_trailer="archive of $ZOOLIBDIR and $ZOOPLUGINDIR"
 is_class_archive_from_here() {
-  has_class_archive_trailer "$class_archive_trailer" || has_class_archive_trailer "$class_archive_trailer$(print_class_path_checksum)"
-}
-
-has_class_archive_trailer() {
-  tail -c 8192 "$ZOOKEEPER_PREFIX/classes.jsa" 2> /dev/null | LC_ALL=C grep -qaxF "$1"
-}
-
-# Prints the suffix of the trailer for a server that has the user's jars on its class path. Java 25.0.3 does not validate the class path of
-# an AOT cache (JDK-8377932), and would run the cached classes of a jar that has been replaced.
-print_class_path_checksum() {
-  local IFS=: entries="$ZOO_LOGGING_CLASSPATH:$foreign_path"
-  # The shell splits the entries, and expands their wildcards.
-  [ "$entries" = : ] || echo " with class path $(cksum $entries 2> /dev/null | cksum)"
+  tail -c 8192 "$ZOOKEEPER_PREFIX/classes.jsa" 2> /dev/null | LC_ALL=C grep -qaxF "$class_archive_trailer"
 }
 
 # Java would log each reason for ignoring an archive on standard output.

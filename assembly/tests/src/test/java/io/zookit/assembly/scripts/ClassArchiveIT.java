@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
@@ -19,8 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,32 +156,40 @@ class ClassArchiveIT {
         assertFalse(usesArchive(kit));
     }
 
-    /** Archives and copies preserve the modification time, so a replacement can be older than the class archive. */
+    /** Java would run a cached class after its jar has been replaced, and cannot cache a class path with a directory. */
     @Test
-    void replacingAJarOfTheClassPathInvalidatesTheArchive() throws Exception {
+    void theArchiveHasNoClassesOfTheClassPath() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         ZooCfg.write(directory, Ports.free());
-        Path inLib = writeOldJar(kit.lib().resolve("appender.jar"), "first");
-        Path onClassPath = writeOldJar(directory.resolve("encoder.jar"), "first");
-        Files.writeString(directory.resolve("java.env"), "CLASSPATH=" + onClassPath);
+        Path jar = directory.resolve("listener.jar");
+        writeStatusListener(kit, jar, "original listener");
+        Files.writeString(directory.resolve("java.env"), """
+                CLASSPATH=%s
+                JVMFLAGS='-cp %s -Dlogback.statusListenerClass=Listener'
+                """.formatted(directory, jar));
         try (Running archive = startArchiving(kit)) {
             assertEquals(0, archive.exitCode(Running.PATIENCE.multipliedBy(5)), archive::text);
         }
-        for (Path jar : List.of(inLib, onClassPath)) {
-            assertTrue(usesArchive(kit));
-            writeOldJar(jar, "second");
-            assertFalse(usesArchive(kit), jar::toString);
-            writeOldJar(jar, "first");
+
+        writeStatusListener(kit, jar, "replaced listener");
+        Path loaded = directory.resolve("loaded");
+        try (Running server =
+                run(kit, Map.of("SERVER_JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
+            server.awaitLine(Member.READY);
+            assertTrue(server.text().contains("replaced listener"), server::text);
         }
+        assertArchived(loaded, "io.zookit.server.ZookitServer ");
     }
 
-    private static Path writeOldJar(Path jar, String entryName) throws Exception {
-        try (ZipOutputStream output = new ZipOutputStream(Files.newOutputStream(jar))) {
-            ZipEntry entry = new ZipEntry(entryName);
-            entry.setTime(0);
-            output.putNextEntry(entry);
-        }
-        return Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    private void writeStatusListener(Distribution kit, Path jar, String message) throws Exception {
+        Path source = Files.writeString(directory.resolve("Listener.java"), """
+                public class Listener extends ch.qos.logback.core.status.NopStatusListener {
+                    public Listener() { System.out.println("%s"); }
+                }
+                """.formatted(message));
+        PluginCompiler.tool(
+                "javac", List.of("-p", kit.lib().toString(), "--add-modules=ch.qos.logback.core", source.toString()));
+        PluginCompiler.tool("jar", List.of("-cf", jar.toString(), "-C", directory.toString(), "Listener.class"));
     }
 
     @Test
