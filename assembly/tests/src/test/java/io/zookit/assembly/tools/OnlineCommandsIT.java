@@ -162,6 +162,7 @@ class OnlineCommandsIT {
                                     .replaceAll("(?m)^server\\..*", "")
                                     .replace("=2281", "=" + ports.get(id - 1))
                                     .replace("=8080", "=" + Ports.free())
+                                    .replace("=7000", "=" + Ports.free())
                                     .replace("/etc/zookit", etc.toString())
                                     .replace("/var/lib/zookit", data)
                             + String.join("\n", lines));
