@@ -30,6 +30,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -201,9 +202,12 @@ class OptionalPartsIT {
     }
 
     @Test
+    @Tag("premerge")
     void aStandaloneServerLoadsNoClassOfTheEnsemble() throws Exception {
         Path log = directory.resolve("classes.log");
-        Map<String, String> environment = Map.of("JVMFLAGS", "-Xlog:class+load:file=" + log + ":none");
+        // Java loads all classes of a linked archive at startup, whether or not they are used.
+        Map<String, String> environment =
+                Map.of("JVMFLAGS", "-Xlog:class+load:file=" + log + ":none", "ZOO_CLASS_ARCHIVE", "none");
         try (Member standalone = Member.standalone(
                 Distribution.built(),
                 directory,

@@ -58,6 +58,7 @@ import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
+import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.SessionIds;
@@ -624,6 +625,11 @@ public final class MemberPipeline implements Replication, EnsembleReplica {
     }
 
     // ---- construction
+
+    /** Creates a member's role. The return type keeps a standalone server from loading {@link MemberRole}. */
+    static ServerRole createRole() {
+        return new MemberRole();
+    }
 
     /**
      * Builds the components that only a member has, each after those that it calls.

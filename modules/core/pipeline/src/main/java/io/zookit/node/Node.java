@@ -9,7 +9,6 @@ import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.member.state.EnsembleOptions;
 import io.zookit.member.state.MemberAttributes;
-import io.zookit.member.state.MemberRole;
 import io.zookit.monitoring.FourLetterCommandRunner;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.LimitViolations;
@@ -97,6 +96,7 @@ import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.CycleClock;
 import io.zookit.pipeline.thread.CycleTimer;
@@ -229,10 +229,10 @@ public final class Node implements AutoCloseable {
         // The state.
         SessionMoves.Provider relaySupport = additions.sessionMoves().orElse(SessionMoves.Provider.OMITTED);
         SessionMoves moves = ensemble == null ? SessionMoves.NONE : relaySupport.forMember();
-        StateLoader loader = new StateLoader(parts, options, moves.log());
+        StateLoader loader = new StateLoader(parts, options, ensemble == null ? TxnHistory.NONE : moves.log());
         Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(loader::load);
         recoveryText = recovered.text();
-        server = loader.context(recovered, ensemble == null ? new ServerRole() : new MemberRole());
+        server = loader.context(recovered, ensemble == null ? new ServerRole() : MemberPipeline.createRole());
         ReplicaState state = server.state();
         pauseMillis = server.metrics().summary("jvm_pause_time_ms");
         access = new AccessPlugins(parts, options.skipAcl());

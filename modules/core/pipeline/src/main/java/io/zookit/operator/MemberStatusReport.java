@@ -157,7 +157,7 @@ public record MemberStatusReport(
                 alarms.keySet(),
                 List.of(),
                 member == null ? Set.of() : Set.copyOf(member.voters().undersized()),
-                DigestReports.majorityAgainstLeader(reports),
+                member == null ? Set.of() : DigestReports.majorityAgainstLeader(reports),
                 revocations(StatusFact.Port.CLIENT),
                 revocations(StatusFact.Port.QUORUM));
     }
