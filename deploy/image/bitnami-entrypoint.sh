@@ -238,6 +238,8 @@ close_root() {
     else
       echo "The ACL $acl could not be set on$failed. Set it with zkCli.sh" >&2
     fi
+  else
+    echo "The ACL of / has already been changed, so the ACLs of / and /zookeeper are left as they are"
   fi
 }
 

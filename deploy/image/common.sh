@@ -82,7 +82,7 @@ restore_log_directory() {
 # Applies the export file in ZOO_INITIAL_ZNODES in the background, if the ensemble is new; see InitializeCommand. Until that is decided, a file in the
 # data directory holds the time of the first startup. Arguments: that directory, then a command that runs zkCli.sh against this server.
 apply_initial_znodes() {
-  local file="${ZOO_INITIAL_ZNODES:-}" state="$1/initial-znodes" server="$$" delay=1 result reported="" log
+  local file="${ZOO_INITIAL_ZNODES:-}" state="$1/initial-znodes" server="$$" delay=1 result code reported="" log
   [ -n "$file" ] || return 0
   log="$(configured dataLogDir)"
   # That file outlives data that was deleted, or kept only in memory.
@@ -98,9 +98,12 @@ apply_initial_znodes() {
     # These hold the server's options, which may take its ports.
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JVMFLAGS ZK_SERVER
     while sleep "$delay" && kill -0 "$server" 2> /dev/null; do
-      if result="$("${@:2}" -waitforconnection initialize "file:$file" / "$(< "$state")" 2>&1 > /dev/null)"; then
+      code=0
+      result="$("${@:2}" -waitforconnection initialize "file:$file" / "$(< "$state")" 2>&1 > /dev/null)" || code=$?
+      # With 4, the result names the znodes that differ from the file, and another attempt would not change them.
+      if [ "$code" = 0 ] || [ "$code" = 4 ]; then
         echo "done" > "$state"
-        echo "$result"
+        if [ "$code" = 0 ]; then echo "$result"; else echo "$result" >&2; fi
         break
       fi
       [ "$result" = "$reported" ] || echo "The initial znodes are not applied yet; retrying. $result" >&2

@@ -146,7 +146,8 @@ class ImageEntryIT {
             server.awaitLine(Member.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
                 client.zk().setACL("/app", Ids.OPEN_ACL_UNSAFE, -1);
-                server.awaitLine("Applied the initial znodes");
+                server.awaitLine("/kafka has another value");
+                assertTrue(server.text().contains("/app has another ACL"), server::text);
                 assertEquals("second", Client.text(client.zk().getData("/app/child", false, null)));
                 assertEquals("changed", Client.text(client.zk().getData("/kafka", false, null)));
                 for (String path : List.of("/app/child", "/app", "/kafka")) {

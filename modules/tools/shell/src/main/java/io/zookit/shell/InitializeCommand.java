@@ -1,27 +1,41 @@
 package io.zookit.shell;
 
+import io.zookit.client.AccessList;
+import io.zookit.client.BlockingClient;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
-import io.zookit.export.SubtreeEntry;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
+import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SavedZnode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
  * Applies an export file to a new ensemble, once. It is internal: the images run it on every member whose data directory has no record of its success.
  *
- * <p>A member with a new volume cannot tell a new ensemble from an old one, so {@link #MARKER} records the success in the ensemble. Nothing is
- * overwritten, so several members may run at once, and a later run completes an interrupted one.
+ * <p>A member with a new volume cannot tell a new ensemble from an old one, so {@link #MARKER} records the success in the ensemble. Only
+ * defaults are overwritten, so several members may run at once, and a later run completes an interrupted one.
  */
 @Command(name = InitializeCommand.NAME)
 final class InitializeCommand extends TransferCommand {
     static final String NAME = "initialize";
 
+    /** Some znodes differ from the file, and another run would not change that. The entry points of the images test for this code. */
+    static final int EXIT_DIFFERENT = 4;
+
+    private static final String NOT_COMPARED = "existed already, and this user lacks the permission to compare it";
     private static final String MARKER = ZnodePath.ZOOKEEPER + "/initial-znodes";
 
     /** The time of the member's first startup. Clients may have written since then, but an older znode shows that the ensemble is not new. */
@@ -38,20 +52,93 @@ final class InitializeCommand extends TransferCommand {
         }
         checkSource(from);
         count(from, to);
-        Transfer transfer = new Transfer(from, (ClusterSubtree) to, false, true);
+        ClusterSubtree cluster = (ClusterSubtree) to;
+        Set<String> created = createMissing(from, cluster);
+        // The existing znodes, such as the root, are last, because their ACLs may deny the creation of children.
+        List<String> differences = new ArrayList<>();
+        from.entries().forEachRemaining(entry -> {
+            SavedZnode znode = cluster.placed(entry);
+            if (!created.contains(znode.path())) {
+                complete(client.blocking(), znode).ifPresent(text -> differences.add(znode.path() + " " + text));
+            }
+        });
+        createMarker(client);
+        if (!differences.isEmpty()) {
+            throw new CommandException(
+                    "The initial znodes of " + source + " are only partly applied. Check these with getAcl and get:\n"
+                            + String.join("\n", differences),
+                    EXIT_DIFFERENT);
+        }
+        shell.err().println("Applied the initial znodes of " + source);
+    }
+
+    /** Returns the paths that this run has created. */
+    private static Set<String> createMissing(Subtree from, ClusterSubtree to) {
+        Set<String> created = new HashSet<>();
+        Transfer transfer = new Transfer(from, to, false, true, new Report((action, path) -> {
+            if (action == Action.CREATE) {
+                created.add(path);
+            }
+        }));
         transfer.createMissing();
         transfer.finish();
-        // The root is last, because its ACL may deny other writes. Version 0 spares a root that has been changed.
-        SubtreeEntry root = from.entries().next();
-        byte[] data = root.data();
-        if (data != null && data.length > 0) {
-            awaitUnlessPreempted(client.set(ZnodePath.ROOT, data, 0));
+        return created;
+    }
+
+    /**
+     * Gives an existing znode the file's value and ACL, in place of an empty value and an open ACL that have never been set. Clients create a
+     * missing chroot with those. Returns how the znode still differs from the file.
+     */
+    private static Optional<String> complete(BlockingClient client, SavedZnode znode) {
+        // Every file lists the root. An open ACL there is no request to open it: the Bitnami variant closes the root
+        // itself.
+        boolean anyAcl = znode.path().equals(ZnodePath.ROOT) && znode.acl().equals(Acl.OPEN_UNSAFE);
+        if (anyAcl && znode.dataBytes() == 0) {
+            return Optional.empty();
         }
-        if (!root.acl().equals(Acl.OPEN_UNSAFE)) {
-            awaitUnlessPreempted(client.setAccessList(ZnodePath.ROOT, root.acl(), 0));
+        try {
+            AccessList live = client.accessList(znode.path());
+            if (EphemeralOwner.isSession(live.stat().ephemeralOwner())) {
+                return Optional.of("is an ephemeral znode of a client");
+            }
+            // The value is first, because the new ACL may deny access to it.
+            boolean sameData = completeData(client, znode, live.stat());
+            if (!anyAcl && !completeAcl(client, znode, live)) {
+                return Optional.of(
+                        live.entries().stream().anyMatch(SavedZnode::isMasked) ? NOT_COMPARED : "has another ACL");
+            }
+            return sameData ? Optional.empty() : Optional.of("has another value");
+        } catch (ClientException failure) {
+            return switch (failure.code()) {
+                // Another member or a client was first. The version is no longer 0, so that write is not repeated.
+                case BAD_VERSION -> complete(client, znode);
+                case NO_AUTH -> Optional.of(NOT_COMPARED);
+                case NO_NODE -> Optional.of("has been deleted");
+                default -> throw failure;
+            };
         }
-        awaitUnlessPreempted(client.create(MARKER, null, CreateMode.PERSISTENT, Acl.READ_UNSAFE, 0));
-        shell.err().println("Applied the initial znodes of " + source);
+    }
+
+    private static boolean completeData(BlockingClient client, SavedZnode znode, Stat stat) {
+        if (stat.dataLength() == 0 && stat.version() == 0 && znode.dataBytes() > 0) {
+            client.set(znode.path(), znode.data(), 0);
+            return true;
+        }
+        return stat.dataLength() == znode.dataBytes()
+                && (znode.dataBytes() == 0
+                        || Arrays.equals(client.get(znode.path()).bytes(), znode.data()));
+    }
+
+    private static boolean completeAcl(BlockingClient client, SavedZnode znode, AccessList live) {
+        if (Set.copyOf(live.entries()).equals(Set.copyOf(znode.acl()))) {
+            return true;
+        }
+        boolean isDefault =
+                live.entries().equals(Acl.OPEN_UNSAFE) && live.stat().aversion() == 0;
+        if (isDefault) {
+            client.setAccessList(znode.path(), znode.acl(), 0);
+        }
+        return isDefault;
     }
 
     /** Does not read the target, in which clients may already have created znodes that this user cannot read. */
@@ -68,13 +155,12 @@ final class InitializeCommand extends TransferCommand {
                 .anyMatch(stat -> stat != null && stat.ctime() < firstStartMillis);
     }
 
-    /** Waits for a write to the built-in znodes, which another member or an operator may have changed or protected first. */
-    private static void awaitUnlessPreempted(CompletableFuture<?> write) {
+    /** Creates the marker, unless another member was first, or its parent is protected. */
+    private static void createMarker(Client client) {
         try {
-            Client.await(write);
+            client.blocking().create(MARKER, null, CreateMode.PERSISTENT, Acl.READ_UNSAFE, 0);
         } catch (ClientException failure) {
-            if (!Set.of(ErrorCode.BAD_VERSION, ErrorCode.NODE_EXISTS, ErrorCode.NO_AUTH)
-                    .contains(failure.code())) {
+            if (failure.code() != ErrorCode.NODE_EXISTS && failure.code() != ErrorCode.NO_AUTH) {
                 throw failure;
             }
         }

@@ -21,7 +21,7 @@ final class Transfer {
     private final ClusterSubtree target;
     private final AclCheck acls;
     private final boolean withAcl;
-    private final Report report = new Report();
+    private final Report report;
     private final SubtreeWriter writer;
     private final CounterAdvance counters;
 
@@ -31,6 +31,11 @@ final class Transfer {
     private final Deque<Stat> surplusStats = new ArrayDeque<>();
 
     Transfer(Subtree source, ClusterSubtree target, boolean overwrites, boolean withAcl) {
+        this(source, target, overwrites, withAcl, new Report());
+    }
+
+    Transfer(Subtree source, ClusterSubtree target, boolean overwrites, boolean withAcl, Report report) {
+        this.report = report;
         this.source = source;
         this.acls = new AclCheck(source, target);
         this.target = target;
