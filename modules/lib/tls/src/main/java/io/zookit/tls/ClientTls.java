@@ -88,7 +88,7 @@ public final class ClientTls {
             return new ClientTls(
                     Direction.OUTGOING.keys(settings, prefix).map(keys -> keys.withKeyLocation(KEY_LOCATION, settings)),
                     authorities,
-                    TlsRules.ofClient(settings, prefix, ServerTls.supported()),
+                    TlsRules.ofClient(settings, prefix),
                     revocation);
         } catch (StoreException unusable) {
             throw settings.invalid(unusable.setting(), unusable.text());

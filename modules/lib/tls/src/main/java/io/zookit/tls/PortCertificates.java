@@ -60,7 +60,7 @@ final class PortCertificates {
                     ServerTls.SCHEME,
                     "expected x509. Authentication classes are not loaded; see docs/extend/writing-an-auth-plugin.md");
         }
-        TlsRules rules = TlsRules.read(settings, prefix, ServerTls.supported());
+        TlsRules rules = TlsRules.read(settings, prefix);
         Optional<ServerContext> supplied = SuppliedContext.read(settings);
         if (supplied.isPresent()) {
             LOG.info("TLS with {}; protocols: {}", supplied.get().text(), String.join(" and ", rules.protocols()));

@@ -8,8 +8,6 @@ import io.zookit.tls.RequiredLists.Missing;
 import io.zookit.tls.SelfCheck.Fault;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.security.KeyManagementException;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManager;
 
 /**
  * Server-side TLS for one port, configured from a plugin's settings. After changed files are reloaded, new connections
@@ -115,18 +112,6 @@ public final class ServerTls {
     /** Reads the settings and loads the files, with a custom function for reverse DNS lookups. */
     static ServerTls open(Settings settings, ServerClock clock, String prefix, Function<InetAddress, String> names) {
         return new ServerTls(settings, clock, prefix, names, SharedStores.NONE);
-    }
-
-    /** Returns the protocols and cipher suites that this Java runtime supports. */
-    static SSLParameters supported() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            // The empty array keeps the JDK from loading its default trust store.
-            context.init(null, new TrustManager[0], null);
-            return context.getSupportedSSLParameters();
-        } catch (NoSuchAlgorithmException | KeyManagementException impossible) {
-            throw new IllegalStateException("this Java runtime has no TLS", impossible);
-        }
     }
 
     /** Returns whether a handshake may block on remote servers, for a revocation check or a reverse DNS lookup. */

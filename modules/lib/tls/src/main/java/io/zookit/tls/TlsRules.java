@@ -2,12 +2,19 @@ package io.zookit.tls;
 
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
+import java.security.KeyManagementException;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The TLS parameters of a port or client, other than key material.
@@ -18,6 +25,8 @@ import javax.net.ssl.SSLParameters;
  * @param clientNames whether the peer's certificate must match its host
  */
 record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth clientAuth, boolean clientNames) {
+    private static final Logger LOG = LoggerFactory.getLogger(TlsRules.class);
+
     static final String CLIENT_AUTH = "ssl.clientAuth";
     private static final String PROTOCOL = "ssl.protocol";
     private static final String PROTOCOLS = "ssl.enabledProtocols";
@@ -71,34 +80,44 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
      * Reads the settings of a server.
      *
      * @param prefix the prefix of the equivalent ZooKeeper settings
-     * @param supported the protocols and cipher suites that the Java runtime supports
      */
-    static TlsRules read(Settings settings, String prefix, SSLParameters supported) {
-        List<String> protocols = protocols(settings, supported);
+    static TlsRules read(Settings settings, String prefix) {
+        SSLEngine runtime = newEngine();
+        List<String> protocols = protocols(settings, runtime);
         ClientAuth clientAuth = ClientAuth.of(settings.text(CLIENT_AUTH)
                         .filter(word -> !word.isBlank())
                         .orElse("need"))
                 .orElseThrow(() -> settings.invalid(CLIENT_AUTH, "expected need, want or none"));
         return new TlsRules(
                 protocols,
-                suites(settings, prefix, protocols, Set.of(supported.getCipherSuites())),
+                suites(settings, prefix, protocols, runtime),
                 clientAuth,
                 settings.flag(NAMES) && settings.flag(CLIENT_NAMES));
     }
 
     /** Reads the settings of a client, as declared by {@link #declaredForClients}. */
-    static TlsRules ofClient(Settings settings, String prefix, SSLParameters supported) {
-        List<String> protocols = protocols(settings, supported);
+    static TlsRules ofClient(Settings settings, String prefix) {
+        SSLEngine runtime = newEngine();
+        List<String> protocols = protocols(settings, runtime);
         return new TlsRules(
-                protocols,
-                suites(settings, prefix, protocols, Set.of(supported.getCipherSuites())),
-                ClientAuth.NONE,
-                settings.flag(NAMES));
+                protocols, suites(settings, prefix, protocols, runtime), ClientAuth.NONE, settings.flag(NAMES));
     }
 
-    private static List<String> protocols(Settings settings, SSLParameters supported) {
+    /** Returns an engine without keys, which shows the protocols and cipher suites of this Java runtime. */
+    private static SSLEngine newEngine() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            // The empty array keeps the JDK from loading its default trust store.
+            context.init(null, new TrustManager[0], null);
+            return context.createSSLEngine();
+        } catch (NoSuchAlgorithmException | KeyManagementException impossible) {
+            throw new IllegalStateException("this Java runtime has no TLS", impossible);
+        }
+    }
+
+    private static List<String> protocols(Settings settings, SSLEngine runtime) {
         String setting = words(settings, PROTOCOLS).isEmpty() ? PROTOCOL : PROTOCOLS;
-        List<String> known = List.of(supported.getProtocols());
+        List<String> known = List.of(runtime.getSupportedProtocols());
         List<String> protocols = new ArrayList<>();
         for (String word : words(settings, setting)) {
             // ZooKeeper passes ssl.protocol to SSLContext, where these names select all current versions.
@@ -114,27 +133,50 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
         return List.copyOf(protocols);
     }
 
-    private static List<String> suites(Settings settings, String prefix, List<String> protocols, Set<String> known) {
+    private static List<String> suites(Settings settings, String prefix, List<String> protocols, SSLEngine runtime) {
+        Set<String> supported = Set.of(runtime.getSupportedCipherSuites());
         List<String> configured = words(settings, CIPHER_SUITES);
         if (configured.isEmpty()) {
-            return DEFAULT_SUITES.stream().filter(known::contains).toList();
+            return DEFAULT_SUITES.stream().filter(supported::contains).toList();
         }
-        List<String> unknown = new ArrayList<>(configured);
-        unknown.removeAll(known);
+        List<String> unknown =
+                configured.stream().filter(suite -> !isKnown(suite, runtime)).toList();
         if (!unknown.isEmpty()) {
             throw settings.invalid(CIPHER_SUITES, "this Java runtime does not support " + String.join(", ", unknown));
         }
-        boolean some = configured.stream()
+        List<String> usable = configured.stream().filter(supported::contains).toList();
+        List<String> disabled =
+                configured.stream().filter(suite -> !supported.contains(suite)).toList();
+        String cause = "this Java runtime disables " + String.join(", ", disabled) + " (jdk.tls.disabledAlgorithms)";
+        boolean some = usable.stream()
                 .anyMatch(suite -> protocols.stream()
                         .anyMatch(protocol -> protocol.equals(NEWEST) != suite.contains(BEFORE_NEWEST)));
         if (!some) {
             throw settings.invalid(
                     CIPHER_SUITES,
-                    "none of the cipher suites works with " + String.join(", ", protocols)
+                    (disabled.isEmpty() ? "none of the" : cause + ", and none of the other")
+                            + " cipher suites works with " + String.join(", ", protocols)
                             + ", so no client could connect. Add a matching cipher suite, or change " + prefix
                             + "enabledProtocols");
         }
-        return configured;
+        if (!disabled.isEmpty()) {
+            LOG.warn(
+                    "Using only part of {}ciphersuites: {}. Peers need one of {}",
+                    prefix,
+                    cause,
+                    String.join(", ", usable));
+        }
+        return usable;
+    }
+
+    /** Distinguishes a disabled cipher suite from a mistyped name. Java lists neither as supported, but rejects only the latter. */
+    private static boolean isKnown(String suite, SSLEngine runtime) {
+        try {
+            runtime.setEnabledCipherSuites(new String[] {suite});
+            return true;
+        } catch (IllegalArgumentException unknown) {
+            return false;
+        }
     }
 
     private static List<String> words(Settings settings, String name) {

@@ -124,6 +124,14 @@ class PeerTlsTest {
     }
 
     @Test
+    void aMemberWhoseListHasADisabledSuiteConnects() throws Exception {
+        PeerTls current = member(named("zk1"));
+        PeerTls old = member(named("zk2"), "ciphersuites", "TLS_RSA_WITH_AES_128_CBC_SHA,TLS_AES_256_GCM_SHA384");
+        assertEquals("welcome", exchange(old, "zk1", current, "zk2"));
+        assertEquals("welcome", exchange(current, "zk2", old, "zk1"));
+    }
+
+    @Test
     void aMemberWithOnlyTls12Connects() throws Exception {
         PeerTls current = member(named("zk1"));
         PeerTls old = member(named("zk2"), "protocol", "TLSv1.2");

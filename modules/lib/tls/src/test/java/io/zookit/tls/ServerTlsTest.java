@@ -167,6 +167,30 @@ class ServerTlsTest {
     }
 
     @Test
+    void aDisabledSuiteOrProtocolIsSkippedWhileAnotherRemains() throws Exception {
+        String disabled = "TLS_RSA_WITH_AES_256_GCM_SHA384";
+        String current = "TLS_AES_256_GCM_SHA384";
+        ServerTls tls = open("ciphersuites", disabled + "," + current, "enabledProtocols", "TLSv1.1,TLSv1.3");
+        assertEquals(List.of(current), List.of(tls.engine(PEER).getEnabledCipherSuites()));
+        assertEquals(1, acceptedCertificateCount(KeyFiles.issued("client", ca), tls));
+        ClientTls client = ClientTls.open(
+                PluginUnderTest.settings(
+                        ClientTls.settings("ssl."), Map.of("ssl.ciphersuites", disabled + "," + current)),
+                "ssl.");
+        assertEquals(List.of(current), List.of(client.engine("localhost", 2281).getEnabledCipherSuites()));
+
+        assertInvalid("disables " + disabled, "ciphersuites", disabled);
+        assertInvalid("disables " + disabled, "ciphersuites", disabled + "," + current, "enabledProtocols", "TLSv1.2");
+        assertInvalid("does not support TLS_MISTYPED", "ciphersuites", "TLS_MISTYPED," + current);
+    }
+
+    private void assertInvalid(String cause, String... settings) {
+        String message = String.valueOf(
+                assertThrows(SettingException.class, () -> open(settings)).getMessage());
+        assertTrue(message.contains(cause), message);
+    }
+
+    @Test
     void versionsAndSuitesAreThoseThatAreNamed() throws Exception {
         assertEquals(List.of("TLSv1.3", "TLSv1.2"), List.of(open().engine(PEER).getEnabledProtocols()));
         SSLEngine older = open("enabledProtocols", "TLSv1.3, TLSv1.2").engine(PEER);
