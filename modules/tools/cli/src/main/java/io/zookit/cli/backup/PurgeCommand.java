@@ -9,6 +9,7 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.LocalServer;
 import io.zookit.cli.common.QuerySession;
 import io.zookit.cli.common.ServerOptions;
+import io.zookit.cli.common.Timestamps;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.health.Fields;
@@ -215,7 +216,8 @@ public final class PurgeCommand extends ToolCommand {
     private void printChanges(Map<Path, Long> before, List<Path> after, Storage storage) {
         DateFormat time = DateFormat.getDateTimeInstance();
         before.keySet().removeAll(Set.copyOf(after));
-        before.forEach((file, changed) -> out().println("Removing file: " + time.format(changed) + "\t" + file));
+        before.forEach((file, changed) ->
+                out().println("Removing file: " + Timestamps.localized(time, changed) + "\t" + file));
         // Only the storage can interpret other file names.
         Optional<StorageArchive> archive = after.isEmpty() ? storage.archive() : Optional.empty();
         archive.ifPresentOrElse(

@@ -1,5 +1,6 @@
 package io.zookit.cli.common;
 
+import java.text.DateFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -15,6 +16,14 @@ public final class Timestamps {
     /** Formats a time in UTC, with a fixed width. */
     public static String format(long millis) {
         return FORMAT.format(Instant.ofEpochMilli(millis));
+    }
+
+    /**
+     * Formats a time by a locale, as ZooKeeper's tools do. Java 20 has replaced the space before AM with U+202F, at which scripts do not split
+     * columns, so this restores the space.
+     */
+    public static String localized(DateFormat format, long millis) {
+        return format.format(millis).replace('\u202f', ' ');
     }
 
     /** Formats a duration in whole hours, minutes or seconds. */

@@ -1,5 +1,6 @@
 package io.zookit.cli.files;
 
+import io.zookit.cli.common.Timestamps;
 import io.zookit.model.Acl;
 import io.zookit.model.Escapes;
 import io.zookit.model.OpCode;
@@ -25,7 +26,7 @@ final class ApacheTxnText {
     }
 
     String line(LoggedTxn logged) {
-        return time.format(logged.header().timeMillis())
+        return Timestamps.localized(time, logged.header().timeMillis())
                 + " session 0x" + Long.toHexString(logged.header().sessionId())
                 + " cxid 0x" + Integer.toHexString(logged.header().cxid())
                 + " zxid 0x" + Long.toHexString(logged.header().zxid())

@@ -132,6 +132,7 @@ final class FileToolsTest {
         assertTrue(dump.text().contains(" session 0x12 cxid 0x1 zxid 0x1 createSession 10000\n"), dump.text());
         assertTrue(dump.text().contains("zxid 0x2 create /a,hello,[31,s{'world,'anyone}],false,1\n"), dump.text());
         assertTrue(dump.has("EOF reached after 4 txns."), dump.text());
+        assertEquals(-1, dump.text().indexOf('\u202f'), "awk does not split columns at this space");
         assertArrayEquals(before, Files.readAllBytes(log));
     }
 
