@@ -4,7 +4,6 @@ module io.zookit.metrics.prometheus {
     requires io.prometheus.metrics.model;
     requires io.zookit.http;
     requires io.zookit.spi;
-    // The Prometheus library uses jdk.management and, as an automatic module, cannot require it.
     requires jdk.management;
     requires org.slf4j;
     requires static org.jspecify;

@@ -1,6 +1,13 @@
 package io.zookit.metrics.prometheus;
 
-import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmCompilationMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmNativeMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -16,23 +23,39 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads the JVM and process metrics from the Prometheus library, under the names that ZooKeeper 3.9 uses. Thread-safe. */
 final class ProcessMetrics {
-    /**
-     * Static, because the library never removes its listeners from the garbage collectors. The first scrape initializes this class, so the
-     * library does not delay the startup.
-     */
-    private static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
+    /** The first scrape initializes this class, so the library does not delay the startup. */
+    private static final PrometheusRegistry REGISTRY = newRegistry();
 
-    static {
-        JvmMetrics.builder().register(REGISTRY);
-    }
+    private static final AllocatedBytes ALLOCATED = AllocatedBytes.listen();
 
     private ProcessMetrics() {}
 
+    /**
+     * Registers the collectors without a configuration, which they do not use. The library's configuration class must stay uninitialized: it
+     * fails for good if PROMETHEUS_CONFIG names no readable file, or if a variable IO_PROMETHEUS* or a property io.prometheus* is unknown to
+     * it. Those may be meant for another program. Its collector of allocations needs that class, so {@link AllocatedBytes} replaces it.
+     */
+    private static PrometheusRegistry newRegistry() {
+        PrometheusRegistry registry = new PrometheusRegistry();
+        JvmBufferPoolMetrics.builder(null).register(registry);
+        JvmClassLoadingMetrics.builder(null).register(registry);
+        JvmCompilationMetrics.builder(null).register(registry);
+        JvmGarbageCollectorMetrics.builder(null).register(registry);
+        JvmMemoryMetrics.builder(null).register(registry);
+        JvmNativeMemoryMetrics.builder(null).register(registry);
+        JvmRuntimeInfoMetric.builder(null).register(registry);
+        JvmThreadsMetrics.builder(null).register(registry);
+        io.prometheus.metrics.instrumentation.jvm.ProcessMetrics.builder(null).register(registry);
+        return registry;
+    }
+
     static List<Metric> read() {
-        return REGISTRY.scrape().stream().map(ProcessMetrics::convert).toList();
+        return Stream.concat(REGISTRY.scrape().stream().map(ProcessMetrics::convert), Stream.of(ALLOCATED.metric()))
+                .toList();
     }
 
     private static Metric convert(MetricSnapshot metric) {
