@@ -138,7 +138,11 @@ shell() (
 
 # The tool shares the container's memory with the server.
 restore() {
-  become_super "-Xmx$((${ZK_SERVER_HEAP:-1000} / 4 + 32))m"
+  if [ "${ZK_SERVER_HEAP:-}" = omit ]; then
+    become_super -XX:MaxRAMPercentage=15
+  else
+    become_super "-Xmx$((${ZK_SERVER_HEAP:-1000} / 4 + 32))m"
+  fi
   exec "$bin/zkTool.sh" restore - --server "$server" "$@"
 }
 
