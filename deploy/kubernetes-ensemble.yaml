@@ -1,5 +1,11 @@
 # An ensemble of three servers, each with a disk of its own: kubectl apply -f deploy/kubernetes-ensemble.yaml
 # The image is that of deploy/Containerfile. Names of servers end with the name of the service, so they hold in any namespace.
+# In Istio's ambient mesh, the NetworkPolicy below cannot protect the quorum port: also apply kubernetes-istio.yaml.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: zookit
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -53,6 +59,8 @@ spec:
     - ports:
         - port: 2181
         - port: 7000
+        # Istio's ambient mesh tunnels the connections to all ports through this one.
+        - port: 15008
         - {port: 1, endPort: 2887}
         - {port: 2889, endPort: 3887}
         - {port: 3889, endPort: 65535}
@@ -85,6 +93,8 @@ spec:
       labels:
         app: zookit
     spec:
+      # A mesh identifies the servers by this account.
+      serviceAccountName: zookit
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
       affinity:

@@ -50,7 +50,10 @@ tls:
 networkPolicy:
   # Policies add up, so disable this one if your own restrict the other ports.
   enabled: true
-  # Observers and shadows outside the release, in the syntax of a NetworkPolicy's "from".
+  # Where Istio's API exists, adds an AuthorizationPolicy, because an ambient mesh bypasses the NetworkPolicy.
+  istio: true
+  # Observers and shadows outside the release, in the syntax of a NetworkPolicy's "from". With Istio, an entry with a selector also needs
+  # serviceAccount: NAMESPACE/NAME.
   extraPeers: []
 
 # The password of the user super: UTF-8 text in a Secret, by its key. Without one only the pods themselves can change the members.

@@ -27,8 +27,8 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "zookit.selector" . | nindent 14 }}
-        {{- with $policy.extraPeers }}
-        {{- toYaml . | nindent 8 }}
+        {{- range $policy.extraPeers }}
+        {{- omit . "serviceAccount" | list | toYaml | nindent 8 }}
         {{- end }}
       ports:
         {{- range $sorted }}
@@ -41,6 +41,8 @@ spec:
         - port: {{ .Values.tls.clients.port }}
         {{- end }}
         - port: {{ .Values.metrics.port }}
+        # Istio's ambient mesh tunnels the connections to all ports through this one.
+        - port: 15008
         {{- $first := 1 }}
         {{- range append $sorted "65536" }}
         {{- if lt $first (atoi .) }}
@@ -48,4 +50,7 @@ spec:
         {{- end }}
         {{- $first = add1 (atoi .) }}
         {{- end }}
+{{- if ne (toString $policy.istio) "false" }}
+{{- include "zookit.authorizationPolicy" (list . $sorted) }}
+{{- end }}
 {{- end }}

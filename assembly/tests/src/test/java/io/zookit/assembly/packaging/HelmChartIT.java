@@ -88,6 +88,7 @@ class HelmChartIT {
                 "session.secret=a,config.session\\.secretFile=/b",
                 "backup.keep=0",
                 "networkPolicy.extraPeers[0].app=shadow",
+                "networkPolicy.extraPeers[0].serviceAccount=prod/without-selector",
                 "extraVolumeMounts[0].name=without-path",
                 "backup.rclone.destination=/tmp/lost-with-the-pod",
                 "backup.enabled=true,backup.existingClaim=a,backup.rclone.destination=b:c",
@@ -106,7 +107,13 @@ class HelmChartIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"heap=1024", "heap=2048,resources.limits.memory=4G", "heap=2048,resources.limits=null"})
+    @ValueSource(
+            strings = {
+                "heap=1024",
+                "heap=2048,resources.limits.memory=4G",
+                "heap=2048,resources.limits=null",
+                "env.ZK_SERVER_HEAP=omit"
+            })
     void aHeapWithinTheMemoryLimitIsAccepted(String values) throws Exception {
         String heap = Chart.environment(container(Chart.render(directory, "--set", values)))
                 .get("ZK_SERVER_HEAP");
