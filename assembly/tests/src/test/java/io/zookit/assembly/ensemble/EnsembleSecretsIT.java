@@ -72,14 +72,14 @@ class EnsembleSecretsIT {
     }
 
     @Test
-    void sessionsSurviveTheSwitchToAGeneratedSecretAndARollback() throws Exception {
+    void theFirstSessionIsProtectedAndSessionsSurviveARollback() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with("plugin.storage=files")) {
             ensemble.start(1);
             ensemble.start(2);
             ensemble.awaitServes(1);
             ensemble.awaitServes(2);
             try (Client early = Client.connect(ensemble.connectString(), ROLLBACK_MILLIS)) {
-                assertTrue(hasPublicPassword(early), "the third member may run ZooKeeper");
+                assertFalse(hasPublicPassword(early));
                 ensemble.start(3);
                 awaitPasswords(ensemble, "secret");
                 try (GatewayProcess gateway = new GatewayProcess(

@@ -25,6 +25,9 @@ public final class EnsemblePasswords implements SessionPasswords {
     private boolean fileRequired;
     private boolean informed;
 
+    /** Whether the current leader has completed its decision. A new ensemble may have chosen its key without this member since an earlier one. */
+    private boolean informedByLeader;
+
     /**
      * Creates the passwords of a member that has not joined a leader yet.
      *
@@ -49,11 +52,21 @@ public final class EnsemblePasswords implements SessionPasswords {
         generated = next == null ? null : next.passwords();
     }
 
+    /** Call when this member has joined a leader, or has become one. */
+    public void roleStarted() {
+        informedByLeader = false;
+    }
+
     /** Adopts a decision of the leader. */
     public void decided(Decision decision) {
         replace(EnsembleSecret.merge(decision.secret(), secret));
         fileRequired = decision.fileRequired();
-        informed |= secret != null || !decision.pending();
+        informedByLeader |= !decision.pending();
+        informed |= informedByLeader || hasChosenKey();
+    }
+
+    private boolean hasChosenKey() {
+        return secret != null && secret.isChosen();
     }
 
     /** Stops tagging new sessions, because the leader or the observer master is a legacy member, which makes no decisions. */
@@ -62,6 +75,7 @@ public final class EnsemblePasswords implements SessionPasswords {
             replace(secret.next(Stage.STANDBY));
         }
         informed = true;
+        informedByLeader = true;
     }
 
     @Override
@@ -87,13 +101,13 @@ public final class EnsemblePasswords implements SessionPasswords {
 
     @Override
     public boolean canDecide(long sessionId, boolean matches, boolean exists) {
-        if (!isTagged(sessionId)) {
+        if (!isTagged(sessionId) || (informed && hasChosenKey())) {
             return true;
-        } else if (!informed) {
+        } else if (!informedByLeader) {
             // The stored copy may be missing, outdated or that of another ensemble.
             return matches && protects(sessionId);
         }
-        return matches || secret != null || !exists;
+        return matches || !exists;
     }
 
     @Override
@@ -143,6 +157,11 @@ public final class EnsemblePasswords implements SessionPasswords {
     /** Returns whether this member has learned the state of the ensemble since its startup. */
     public boolean isInformed() {
         return informed;
+    }
+
+    /** Returns whether this member has learned the state of the ensemble from its current leader. */
+    public boolean isInformedByLeader() {
+        return informedByLeader;
     }
 
     public SecretUse use() {

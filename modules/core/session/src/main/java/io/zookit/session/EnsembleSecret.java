@@ -10,13 +10,16 @@ import org.jspecify.annotations.Nullable;
  * The secret that an ensemble has generated, and how it is used. Each member stores a copy.
  *
  * @param key 32 bytes in hexadecimal, which never change
- * @param version increases with each change of the other components
+ * @param version increases with each change of the other components. It is a multiple of 100,000,000 until the key is {@linkplain #isChosen chosen}
  * @param tag the {@linkplain SessionIds#tagOf tag} of the sessions that the secret protects. It changes after a retirement, because the sessions
  *     with the old tag then have public passwords
  */
 public record EnsembleSecret(String key, long version, int tag, Stage stage) {
     /** The length of the key. */
     public static final int KEY_BYTES = 32;
+
+    /** The distance between the versions that the leaders of two consecutive epochs propose. */
+    private static final long EPOCH_VERSIONS = 100_000_000;
 
     private static final Pattern TEXT =
             Pattern.compile("([0-9a-f]{64}) ([0-9]{1,18}) ([0-9]|1[0-5]) (ACTIVE|STANDBY|RETIRED)");
@@ -48,17 +51,28 @@ public record EnsembleSecret(String key, long version, int tag, Stage stage) {
         return key + " " + version + " " + tag + " " + stage;
     }
 
+    /** Returns the version with which the leader of an epoch proposes the first key of a new ensemble. */
+    static long proposalVersion(long epoch) {
+        return epoch * EPOCH_VERSIONS;
+    }
+
+    /** Returns whether this copy shows that the ensemble has settled on its key. Otherwise, a later leader may have proposed another one. */
+    boolean isChosen() {
+        return version % EPOCH_VERSIONS != 0;
+    }
+
     /**
-     * Returns the copy that applies. Of two different keys, the leader's applies unless only the other has been in use: the other member may
-     * have been part of another ensemble.
+     * Returns the copy that applies: a chosen key before a proposed one, and then the later version. Of two different chosen keys, the leader's
+     * applies, because the other member may have been part of another ensemble.
      */
     static @Nullable EnsembleSecret merge(@Nullable EnsembleSecret leaders, @Nullable EnsembleSecret other) {
         if (leaders == null || other == null) {
             return leaders == null ? other : leaders;
-        } else if (!leaders.key.equals(other.key)) {
-            return leaders.version == 0 && other.version > 0 ? other : leaders;
+        } else if (leaders.isChosen() && !leaders.key.equals(other.key)) {
+            return leaders;
         }
-        Comparator<EnsembleSecret> age = Comparator.comparingLong(EnsembleSecret::version)
+        Comparator<EnsembleSecret> age = Comparator.comparing(EnsembleSecret::isChosen)
+                .thenComparingLong(EnsembleSecret::version)
                 .thenComparing(EnsembleSecret::stage)
                 .thenComparingInt(EnsembleSecret::tag);
         return age.compare(other, leaders) > 0 ? other : leaders;

@@ -3,12 +3,12 @@ package io.zookit.session;
 import io.zookit.session.EnsembleSecret.Stage;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +19,20 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>The changes of the stage</caption>
  * <tr><th>from<th>to<th>when
+ * <tr><td>none, proposed<td>proposed (standby)<td>a quorum and all connected members have reported, and all of them are founders
+ * <tr><td>proposed<td>active<td>a quorum of founders has stored that very version
  * <tr><td>none, standby, retired<td>standby<td>all members have reported the default configuration, and none has joined for the stable period
  * <tr><td>standby<td>active<td>all members have stored that very version
  * <tr><td>active<td>standby<td>a legacy member is connected
  * <tr><td>active, standby<td>retired<td>all members accept public passwords for every session
  * </table>
  *
- * <p>A <em>legacy member</em> runs Apache ZooKeeper or Zookit 1.x. It sends no report, and neither does a member that is down, so both prevent the
- * first two changes. A key is therefore generated only if no member has one. The stable period leaves time to undo the last step of a migration or
- * an upgrade, and a new ensemble needs none.
+ * <p>The first two changes protect the first session of a new ensemble, which serves before all members have started. They are one round of Paxos,
+ * with the epoch as the ballot: a leader proposes the key of the latest version that a quorum reports, or a new one if there is none. Once a quorum
+ * has stored a key, every later leader therefore proposes the same key, although a minority may still store another one.
+ *
+ * <p>The next two changes apply to all other ensembles. A <em>legacy member</em> runs Apache ZooKeeper or Zookit 1.x. It sends no report, and neither
+ * does a member that is down, so both prevent these changes. The stable period leaves time to undo the last step of a migration or an upgrade.
  *
  * <p>The secret travels on the member channel, because the log and the snapshots must stay readable by ZooKeeper, and backups copy them.
  *
@@ -38,7 +43,7 @@ public final class SecretCoordinator {
      * The state of one member.
      *
      * @param joined whether this is the member's first report since it has synchronized with the leader
-     * @param founder whether the member has started without data, and has not seen a legacy member since
+     * @param founder whether the member has the default configuration, had no data whenever it joined a leader, and has seen no legacy member
      * @param stored whether the secret is durable
      */
     public record Report(
@@ -61,10 +66,12 @@ public final class SecretCoordinator {
      * What the consensus reports about the members, which excludes the observers of observer masters.
      *
      * @param listed all members, including observers
+     * @param quorum returns whether a set of members contains a quorum
      * @param connected the listed members that are synchronized with the leader
      * @param uses the last known configuration of each listed member, except legacy members
      */
-    public record Members(Set<Long> listed, Set<Long> connected, Map<Long, SecretUse> uses) {
+    public record Members(
+            Set<Long> listed, Predicate<Set<Long>> quorum, Set<Long> connected, Map<Long, SecretUse> uses) {
         boolean isLegacy(long id) {
             return connected.contains(id) && !uses.containsKey(id);
         }
@@ -83,6 +90,7 @@ public final class SecretCoordinator {
     /** The version that becomes active once all members have stored it. */
     private @Nullable EnsembleSecret proposal;
 
+    private long epoch;
     private long lastJoinMillis;
     private long deadlineMillis = Long.MAX_VALUE;
 
@@ -92,8 +100,9 @@ public final class SecretCoordinator {
         this.keys = keys;
     }
 
-    /** Forgets the reports of an earlier epoch. */
-    public void reset() {
+    /** Starts an epoch, and forgets the reports of the earlier one. */
+    public void reset(long nextEpoch) {
+        epoch = nextEpoch;
         reports.clear();
         secret = null;
         proposal = null;
@@ -124,6 +133,8 @@ public final class SecretCoordinator {
             secret = secret.next(Stage.RETIRED);
         } else if (secret != null && secret.stage() == Stage.ACTIVE) {
             secret = members.hasLegacy() ? secret.next(Stage.STANDBY) : secret;
+        } else if (isNewEnsemble(members)) {
+            found(members);
         } else if (allReport(members, report -> report.use() == SecretUse.GENERATED)) {
             advance(members, tagInUse, nowMillis);
         } else {
@@ -134,13 +145,33 @@ public final class SecretCoordinator {
         return new Decision(secret, fileRequired, isPending(members));
     }
 
+    private boolean isNewEnsemble(Members members) {
+        return (secret == null || !secret.isChosen())
+                && !members.hasLegacy()
+                && reports.values().stream().allMatch(Report::founder);
+    }
+
+    private void found(Members members) {
+        EnsembleSecret current = secret;
+        long version = EnsembleSecret.proposalVersion(epoch);
+        if (current != null && current.version() >= version) {
+            if (quorumReports(members, report -> report.stored() && current.equals(report.secret()))) {
+                secret = current.next(Stage.ACTIVE);
+            }
+        } else if (quorumReports(members, _ -> true) && !awaitsReport(members)) {
+            secret = current == null
+                    ? generate(version, 0)
+                    : new EnsembleSecret(current.key(), version, current.tag(), Stage.STANDBY);
+        }
+    }
+
     private void advance(Members members, IntPredicate tagInUse, long nowMillis) {
         EnsembleSecret proposed = proposal;
         if (proposed != null && proposed.equals(secret)) {
             if (allReport(members, report -> report.stored() && proposed.equals(report.secret()))) {
                 secret = proposed.next(Stage.ACTIVE);
             }
-        } else if (allReport(members, Report::founder) || nowMillis >= lastJoinMillis + stableMillis) {
+        } else if (nowMillis >= lastJoinMillis + stableMillis) {
             propose(tagInUse);
         } else {
             deadlineMillis = lastJoinMillis + stableMillis;
@@ -163,21 +194,34 @@ public final class SecretCoordinator {
                 return;
             }
             proposal = current == null
-                    ? new EnsembleSecret(HexFormat.of().formatHex(keys.get()), 0, tag, Stage.STANDBY)
+                    ? generate(0, tag)
                     : new EnsembleSecret(current.key(), current.version() + 1, tag, Stage.STANDBY);
         }
         secret = proposal;
     }
 
+    private EnsembleSecret generate(long version, int tag) {
+        return new EnsembleSecret(HexFormat.of().formatHex(keys.get()), version, tag, Stage.STANDBY);
+    }
+
     private boolean isPending(Members members) {
-        if (members.connected().isEmpty()) {
-            // The consensus has not described the members yet.
-            return true;
-        } else if (secret == null) {
-            // The report that is about to arrive may contain the secret, or complete a new ensemble.
-            return members.connected().stream().anyMatch(id -> !members.isLegacy(id) && !reports.containsKey(id));
-        }
-        return Objects.equals(secret, proposal) && allReport(members, Report::founder);
+        // Without connected members, the consensus has not described them yet. An awaited report may contain the chosen
+        // key.
+        return members.connected().isEmpty()
+                || isNewEnsemble(members)
+                || ((secret == null || !secret.isChosen()) && awaitsReport(members));
+    }
+
+    private boolean awaitsReport(Members members) {
+        return members.connected().stream().anyMatch(id -> !members.isLegacy(id) && !reports.containsKey(id));
+    }
+
+    private boolean quorumReports(Members members, Predicate<Report> condition) {
+        return members.quorum()
+                .test(reports.values().stream()
+                        .filter(condition)
+                        .map(Report::serverId)
+                        .collect(Collectors.toSet()));
     }
 
     private boolean allAcceptPublic(Members members) {

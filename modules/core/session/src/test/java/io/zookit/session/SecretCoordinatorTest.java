@@ -48,7 +48,7 @@ class SecretCoordinatorTest {
                 uses.put(id, passwords.use());
             }
         });
-        return new Members(IDS, members.keySet(), uses);
+        return new Members(IDS, some -> some.size() > IDS.size() / 2, members.keySet(), uses);
     }
 
     private Decision report(long id, EnsemblePasswords member, boolean joined) {
@@ -107,11 +107,18 @@ class SecretCoordinatorTest {
     }
 
     private void found() {
-        founders.addAll(IDS);
-        for (long id = 1; id <= IDS.size(); id++) {
-            assertEquals(0, generatedKeys);
-            start(id, SecretUse.GENERATED, null, null);
+        startFounders(1, 2);
+        start(3, SecretUse.GENERATED, null, null);
+    }
+
+    /** Starts members together, because they serve no client before they are a quorum. */
+    private void startFounders(long... serverIds) {
+        leader.reset(1);
+        for (long id : serverIds) {
+            founders.add(id);
+            members.put(id, new EnsemblePasswords(SecretUse.GENERATED, null, null, leader));
         }
+        settle();
     }
 
     private void pass(long millis) {
@@ -127,10 +134,37 @@ class SecretCoordinatorTest {
     }
 
     @Test
-    void aNewEnsembleSwitchesWhenItsLastMemberJoins() {
-        found();
-        assertTrue(protectsNewSessions());
+    void aNewEnsembleProtectsItsFirstSessionWithoutItsLastMember() {
+        startFounders(1, 2);
+        start(3, SecretUse.GENERATED, null, null);
+        sessions.forEach((id, password) -> assertFalse(PUBLIC.matches(id, password)));
         assertEquals(1, generatedKeys);
+    }
+
+    @Test
+    void aConnectedMemberWithDataPostponesTheSwitchOfFounders() {
+        start(3, SecretUse.GENERATED, null, null);
+        startFounders(1, 2);
+        pass(STABLE_MILLIS - 1);
+        assertEquals(0, generatedKeys);
+        pass(1);
+        assertTrue(protectsNewSessions());
+    }
+
+    @Test
+    void aConnectedLegacyMemberPreventsTheSwitchOfFounders() {
+        members.put(3L, PUBLIC);
+        startFounders(1, 2);
+        pass(STABLE_MILLIS);
+        assertEquals(0, generatedKeys);
+    }
+
+    @Test
+    void aMemberThatHasMissedTheFoundingRefusesPublicPasswordsAtItsNextLeader() {
+        EnsemblePasswords member = new EnsemblePasswords(SecretUse.GENERATED, null, null, leader);
+        member.decided(new Decision(null, false, false));
+        member.roleStarted();
+        assertFalse(member.canDecide(ids.next(0), true, true));
     }
 
     @Test
@@ -162,7 +196,8 @@ class SecretCoordinatorTest {
     void aLeaderWithoutTheSecretFetchesIt() {
         found();
         EnsembleSecret before = secretOf(1);
-        leader.reset();
+        founders.clear();
+        leader.reset(2);
         EnsemblePasswords wiped = new EnsemblePasswords(SecretUse.GENERATED, null, null, leader);
         long session = open(members.getOrDefault(2L, PUBLIC));
         members.put(1L, wiped);

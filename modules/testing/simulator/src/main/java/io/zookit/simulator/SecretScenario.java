@@ -1,6 +1,7 @@
 package io.zookit.simulator;
 
 import io.zookit.member.secret.StoredSecret;
+import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.EnsembleSecret;
@@ -15,11 +16,15 @@ import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.TxnCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
@@ -35,6 +40,9 @@ final class SecretScenario {
     private static final long INTRUSION_MICROS_MAX = 200_000;
     private static final long RESTART_MICROS_MAX = 600_000;
     private static final long DOWN_MICROS_MAX = 50_000;
+    private static final long LATE_MICROS_MAX = 1_500_000;
+    private static final long CRASH_MICROS_MAX = 20_000;
+    private static final int CRASH_PERCENT = 60;
     private static final int RETURN_PERCENT = 15;
     private static final int TIMEOUT_MILLIS = 1_000;
 
@@ -42,6 +50,8 @@ final class SecretScenario {
     enum Kind {
         /** Nothing. */
         NEW_ENSEMBLE,
+        /** Starts one member late, and crashes members while they store the first key. */
+        LATE_MEMBER,
         /** Upgrades from a release without a generated secret. */
         UPGRADE,
         /** Sets {@code session.secretUse=accept}, and sometimes removes it again. */
@@ -56,6 +66,9 @@ final class SecretScenario {
 
     /** By server id, the passwords of the latest process. */
     private final Map<Long, SessionPasswords> members = new TreeMap<>();
+
+    /** The legacy members that had not joined when a new ensemble generated its key. Only they may be unable to verify a password. */
+    private final Set<Long> lateLegacyMembers = new TreeSet<>();
 
     /** Whether the operator's change applies to the next processes. */
     private boolean changed;
@@ -95,6 +108,19 @@ final class SecretScenario {
 
     private byte[] generateKey() {
         world.trace(0, "generates a secret", 0, 0);
+        if (world.checkers.history().txns().isEmpty()) {
+            members.keySet().stream()
+                    .filter(id -> members.get(id) == compatible)
+                    .forEach(lateLegacyMembers::add);
+        }
+        if (kind == Kind.LATE_MEMBER) {
+            world.servers.stream()
+                    .filter(_ -> random.percent(CRASH_PERCENT))
+                    .forEach(server -> world.agenda.in(random.between(1, CRASH_MICROS_MAX), () -> {
+                        world.trace(server.id(), "crashes while founding", 0, 0);
+                        restart(server, random.of(List.of(CrashMode.values())), DOWN_MICROS_MAX);
+                    }));
+        }
         byte[] key = new byte[EnsembleSecret.KEY_BYTES];
         new Random(random.any()).nextBytes(key);
         return key;
@@ -107,7 +133,12 @@ final class SecretScenario {
                 : received.getOrDefault(sessionId, compatible.password(sessionId));
     }
 
-    /** Records the password in a connect response, and checks that every member can verify it. */
+    /** Returns whether a server may refuse the password that the client of a session has received. */
+    boolean mayRefuse(long serverId, long sessionId) {
+        return lateLegacyMembers.contains(serverId) && !compatible.matches(sessionId, passwordOf(0, sessionId));
+    }
+
+    /** Records the password in a connect response, and checks that every member but the late ones can verify it. */
     void passwordIssued(long sessionId, byte[] password) {
         byte[] previous = received.put(sessionId, password);
         if (compatible.matches(sessionId, password)) {
@@ -116,7 +147,14 @@ final class SecretScenario {
             }
         } else if (sessionId != 0) {
             world.trace(0, "secret password " + kind, sessionId, 0);
-            if (members.containsValue(compatible) && !world.options.faults().contains(Fault.RECONFIG)) {
+            List<Long> unable = members.keySet().stream()
+                    .filter(id -> members.get(id) == compatible)
+                    .toList();
+            if (!unable.isEmpty()) {
+                world.trace(0, "late legacy member", sessionId, 0);
+            }
+            if (!lateLegacyMembers.containsAll(unable)
+                    && !world.options.faults().contains(Fault.RECONFIG)) {
                 throw new Violation(
                         "I42", "session " + Zxid.text(sessionId) + " has a password that a member cannot verify");
             }
@@ -126,7 +164,13 @@ final class SecretScenario {
     void start() {
         if (world.options.has(Feature.SESSION_SECRET)) {
             world.again(() -> random.between(1, INTRUSION_MICROS_MAX), () -> world.healed, this::intrude);
-            if (kind != Kind.NEW_ENSEMBLE) {
+            if (kind == Kind.LATE_MEMBER) {
+                SimulatedServer late = world.servers.stream()
+                        .filter(server -> !isCapable(server))
+                        .findFirst()
+                        .orElse(random.of(world.servers));
+                restart(late, CrashMode.KEEPS_ALL, LATE_MICROS_MAX);
+            } else if (kind != Kind.NEW_ENSEMBLE) {
                 world.again(() -> random.between(1, RESTART_MICROS_MAX), () -> world.healed, this::restartNext);
             }
         }
@@ -140,9 +184,15 @@ final class SecretScenario {
         if (next == null) {
             boolean returns = kind == Kind.ROLLBACK && random.percent(RETURN_PERCENT);
             changed = changed ? !returns : random.coin();
-        } else if (next.isUp()) {
-            next.crash(CrashMode.KEEPS_ALL);
-            world.agenda.in(random.between(1, DOWN_MICROS_MAX), next::start);
+        } else {
+            restart(next, CrashMode.KEEPS_ALL, DOWN_MICROS_MAX);
+        }
+    }
+
+    private void restart(SimulatedServer server, CrashMode mode, long downMicrosMax) {
+        if (server.isUp() && !world.healed) {
+            server.crash(mode);
+            world.agenda.in(random.between(1, downMicrosMax), server::start);
         }
     }
 
@@ -187,11 +237,26 @@ final class SecretScenario {
         if (!isOnAllMembers(world)) {
             return;
         }
+        checkFirstSession();
         if (!runUntil.test(() -> !allUse(SecretUse.GENERATED) || allProtectNewSessions(), microsMax)) {
             throw new Violation("L27", "some member does not protect new sessions: " + secrets());
         }
         if (!runUntil.test(() -> !allUse(SecretUse.ACCEPT) || allPasswordsArePublic(), microsMax)) {
             throw new Violation("L27", "some client still has a secret password: " + secrets());
+        }
+    }
+
+    private void checkFirstSession() {
+        if (kind == Kind.NEW_ENSEMBLE || kind == Kind.LATE_MEMBER) {
+            world.checkers.history().txns().stream()
+                    .map(stored -> TxnCodec.read(JuteReader.of(stored.record())))
+                    .filter(logged -> logged.txn() instanceof Txn.CreateSession)
+                    .map(logged -> logged.header().sessionId())
+                    .findFirst()
+                    .filter(id -> SessionIds.tagOf(id) == SessionIds.NO_TAG)
+                    .ifPresent(id -> {
+                        throw new Violation("I42", "the first session, " + Zxid.text(id) + ", is not protected");
+                    });
         }
     }
 

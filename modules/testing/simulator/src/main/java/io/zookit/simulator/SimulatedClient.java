@@ -327,7 +327,7 @@ final class SimulatedClient {
     private void connected(Line current, ClientFrame.Connected connected) {
         world.trace(100 + number, "session", connected.sessionId(), session.id());
         if (connected.sessionId() == 0) {
-            if (session.isGlobal()) {
+            if (session.isGlobal() && !world.secrets.mayRefuse(current.server, session.id())) {
                 SessionCloser.expiryReported(world, session.id());
             }
             hangUp();

@@ -159,6 +159,7 @@ public final class MutantFeatures {
             // The session secret.
             case PUBLIC_PASSWORD_OPENS_A_PROTECTED_SESSION, NEW_LEADER_GENERATES_ANOTHER_SECRET ->
                 on(SESSION_SECRET).when(draws(SecretScenario.Kind.NEW_ENSEMBLE));
+            case NEW_ENSEMBLE_WAITS_FOR_ALL_MEMBERS -> on(SESSION_SECRET).when(draws(SecretScenario.Kind.LATE_MEMBER));
             case SECRET_IGNORES_LEGACY_MEMBERS -> on(SESSION_SECRET, APACHE_MEMBERS);
             case MEMBER_WITHOUT_THE_SECRET_REPORTS_AN_EXPIRY ->
                 on(SESSION_SECRET)

@@ -106,6 +106,14 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
                 "generates a secret",
                 "refuses a public password",
                 "public password restored");
+        add(
+                events,
+                with(Feature.SESSION_SECRET).and(Seeds.draws(SecretScenario.Kind.LATE_MEMBER)),
+                "crashes while founding");
+        add(
+                events,
+                with(Feature.SESSION_SECRET, Feature.APACHE_MEMBERS).and(Seeds.draws(SecretScenario.Kind.LATE_MEMBER)),
+                "late legacy member");
         for (SecretScenario.Kind kind : SecretScenario.Kind.values()) {
             add(events, with(Feature.SESSION_SECRET).and(Seeds.draws(kind)), "secret password " + kind);
         }

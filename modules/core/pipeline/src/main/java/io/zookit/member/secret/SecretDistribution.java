@@ -8,7 +8,6 @@ import io.zookit.member.state.MemberContext;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.EnsembleSecret;
-import io.zookit.session.SecretCoordinator.Decision;
 import io.zookit.session.SecretCoordinator.Report;
 import io.zookit.session.SecretUse;
 import io.zookit.spi.consensus.ChannelMessage;
@@ -31,6 +30,9 @@ public final class SecretDistribution implements TimedTask {
     /** How long connect requests wait for a decision. It normally takes a few round trips, and a stalled member must not keep clients out. */
     private static final int HOLD_MILLIS_MAX = 1_000;
 
+    /** The same in a new ensemble, whose decision takes an fsync of a quorum, and which has no sessions to lose. */
+    private static final int FOUNDER_HOLD_MILLIS_MAX = 10_000;
+
     private final MemberContext server;
     private final long serverId;
     private final MemberChannel channel;
@@ -40,8 +42,6 @@ public final class SecretDistribution implements TimedTask {
     private final PasswordRollback rollback;
     private List<String> seenMembers = List.of();
     private boolean founder;
-    private boolean pending;
-    private int requestsInFlight;
     private boolean undecided;
     private long holdEndMillis = Long.MAX_VALUE;
 
@@ -61,8 +61,7 @@ public final class SecretDistribution implements TimedTask {
         this.stored = stored;
         this.rollback = rollback;
         leader = new SecretLeader(server, channel, attributes, membership, passwords.coordinator());
-        founder =
-                passwords.use() == SecretUse.GENERATED && server.state().tree().lastZxid() == 0;
+        founder = passwords.use() == SecretUse.GENERATED;
         attributes.put(SecretMessages.USE_ATTRIBUTE, passwords.use().name());
         attributes.onReports(this::onReports);
     }
@@ -71,8 +70,8 @@ public final class SecretDistribution implements TimedTask {
     public void roleStarted() {
         leader.roleStarted();
         rollback.roleStarted();
-        requestsInFlight = 0;
-        pending = false;
+        passwords.roleStarted();
+        founder = founder && server.state().tree().lastZxid() == 0;
         undecided = false;
         EnsembleSecret before = passwords.secret();
         if (!channel.leaderAccepts(SecretMessages.TYPE)) {
@@ -101,19 +100,15 @@ public final class SecretDistribution implements TimedTask {
         if (server.role().serves() && channel.leaderAccepts(SecretMessages.TYPE)) {
             Report report =
                     new Report(serverId, passwords.use(), joined, founder, passwords.secret(), stored.isDurable());
-            requestsInFlight++;
             channel.request(SecretMessages.request(report), this::onResponse);
         }
         updateHold();
     }
 
     private void onResponse(ChannelMessage response) {
-        requestsInFlight--;
         EnsembleSecret before = passwords.secret();
         try {
-            Decision decision = SecretMessages.decision(response);
-            passwords.decided(decision);
-            pending = decision.pending();
+            passwords.decided(SecretMessages.decision(response));
         } catch (WireFormatException malformed) {
             LOG.warn("Ignoring a malformed decision about the session secret: {}", malformed.getMessage());
         }
@@ -144,13 +139,13 @@ public final class SecretDistribution implements TimedTask {
     }
 
     private void updateHold() {
-        boolean mayBeSwitching = founder && (pending || (passwords.secret() == null && requestsInFlight > 0));
+        boolean mayBeSwitching = founder && !passwords.isInformedByLeader();
         boolean wasUndecided = undecided;
         undecided = !passwords.isInformed() || mayBeSwitching;
         if (!undecided) {
             holdEndMillis = Long.MAX_VALUE;
         } else if (!wasUndecided) {
-            holdEndMillis = server.clock().monotonicMillis() + HOLD_MILLIS_MAX;
+            holdEndMillis = server.clock().monotonicMillis() + (founder ? FOUNDER_HOLD_MILLIS_MAX : HOLD_MILLIS_MAX);
         }
     }
 

@@ -4,6 +4,7 @@ import io.zookit.member.peer.ConfigNodeUpdater;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberChannel;
 import io.zookit.member.state.MemberContext;
+import io.zookit.model.Zxid;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.SecretCoordinator;
 import io.zookit.session.SecretCoordinator.Decision;
@@ -54,7 +55,7 @@ final class SecretLeader implements TimedTask {
     }
 
     void roleStarted() {
-        coordinator.reset();
+        coordinator.reset(Zxid.epoch(server.role().epochZxid()));
         announced = null;
         seenMemberships = membership.changeCount();
     }
@@ -62,9 +63,9 @@ final class SecretLeader implements TimedTask {
     /** Returns the members, as far as the latest reports describe them. */
     Members members() {
         String text = membership.text();
-        Set<Long> listed =
-                text == null ? Set.of() : MembershipText.parse(text).servers().keySet();
-        Members members = new Members(listed, new TreeSet<>(), new TreeMap<>());
+        MembershipText entries = MembershipText.parse(text == null ? "" : text);
+        Set<Long> listed = entries.servers().keySet();
+        Members members = new Members(listed, entries.quorum()::contains, new TreeSet<>(), new TreeMap<>());
         for (MemberReport report : attributes.reports()) {
             if (listed.contains(report.id())) {
                 if (report.connected()) {

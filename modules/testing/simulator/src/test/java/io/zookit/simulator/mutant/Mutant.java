@@ -328,6 +328,8 @@ public enum Mutant {
     PUBLIC_PASSWORD_OPENS_A_PROTECTED_SESSION,
     /** The switch to the secret does not wait for ZooKeeper members. */
     SECRET_IGNORES_LEGACY_MEMBERS,
+    /** A new ensemble serves its first session before all members have joined, and has no secret until then. */
+    NEW_ENSEMBLE_WAITS_FOR_ALL_MEMBERS,
     /** A new leader ignores the secret that the members have. */
     NEW_LEADER_GENERATES_ANOTHER_SECRET,
     /** A wiped member refuses a password before it has fetched the secret. */

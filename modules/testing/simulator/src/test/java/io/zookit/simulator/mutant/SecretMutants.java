@@ -14,6 +14,12 @@ final class SecretMutants {
                     "SecretCoordinator",
                     "id -> hasReported(id, condition)",
                     "id -> members.isLegacy(id) || hasReported(id, condition)")),
+            Mutant.NEW_ENSEMBLE_WAITS_FOR_ALL_MEMBERS,
+            List.of(new Edit(
+                    "session",
+                    "SecretCoordinator",
+                    "&& !members.hasLegacy()",
+                    "&& members.connected().equals(members.listed())")),
             Mutant.NEW_LEADER_GENERATES_ANOTHER_SECRET,
             List.of(
                     new Edit(
