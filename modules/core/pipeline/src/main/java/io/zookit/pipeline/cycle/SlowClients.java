@@ -71,7 +71,7 @@ public final class SlowClients implements TimedTask {
             paused.forEachWaitingForMemory(connection -> checkPaused(connection, nowMillis));
             checkReaders(nowMillis);
             checkStarvation(nowMillis);
-            for (ClientConnection sender : paused.checkSlowSenders()) {
+            for (ClientConnection sender : paused.checkSlowSenders(waiter -> canWait(waiter, nowMillis))) {
                 close(sender, "the client sends a large request slowly, and others wait for its memory");
             }
         }
@@ -93,6 +93,12 @@ public final class SlowClients implements TimedTask {
         } else if (nowMillis - activity.touchedMillis >= session.timeoutMillis() * 2L / 3) {
             close(connection, "its next request has waited for memory for two thirds of the session timeout");
         }
+    }
+
+    /** Returns whether a paused connection has used less than half of its timeout. The rest lets it pass the slow senders before it is closed. */
+    private static boolean canWait(ClientConnection connection, long nowMillis) {
+        Session<ClientConnection> session = connection.session();
+        return session == null || nowMillis - connection.activity().touchedMillis < session.timeoutMillis() / 2;
     }
 
     private boolean hasClientsUnderBackpressure() {

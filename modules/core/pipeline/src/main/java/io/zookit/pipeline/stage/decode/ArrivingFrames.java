@@ -10,29 +10,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Limits the memory of the frames that are still arriving. A transport buffers a frame until it is complete, so the frame
  * reserves its announced length before the rest is read. Reservations are granted in order of arrival.
  *
- * <p>A slow frame must not keep others waiting. It gives up its reservation, and is then charged only for the bytes that have
- * arrived, in a separate budget. When that budget overflows, the connections whose frames have the fewest bytes are
- * reported, so that they can be closed. The other frames can then complete, even if those clients retry.
+ * <p>A slow frame must not keep others waiting, so it exchanges its reservation for a place in a separate budget. While that budget has no
+ * capacity for its whole length, it keeps the reservation, because its sender may only have paused, and no connection is closed.
  *
- * <p>A frame is in one of four states until it is released. A slow frame never gets a reservation again.
+ * <p>The budget is overbooked once a connection cannot wait any longer, or the senders have proven to be slow. It then limits only the bytes that
+ * have arrived. When it overflows, the connections whose frames have the fewest bytes are reported, so that they can be closed. The other frames
+ * can then complete, even if those clients retry.
  *
- * <pre>
- * state        flag        queue               next state
- * waiting      none        SizeClass.waiting   reserved, when it fits into its size class
- * reserved     isReserved  none                slow, when it arrives slowly while others wait
- * slow         isSlow      none                overflowing, when the slow frames exceed their budget
- * overflowing  isSlow      overflowing         slow, when they are within the budget again
- * </pre>
- *
- * <p>The connection of a frame in a queue is paused. Thread-safe.
+ * <p>Thread-safe.
  */
 final class ArrivingFrames {
-    private static final int MEDIUM_FRAME_BYTES = 64 << 10;
+    private static final int SMALL_FRAME_BYTES = 64 << 10;
+    private static final int MEDIUM_FRAME_BYTES = 256 << 10;
 
     /** A longer frame requires a raised {@code jute.maxbuffer}. */
     private static final int LARGE_FRAME_BYTES = 2 << 20;
@@ -45,8 +40,16 @@ final class ArrivingFrames {
     /** The consecutive slow checks after which a frame may lose its reservation. */
     private static final int RELEASE_CHECKS = 2;
 
-    /** The same for a frame that needs more than half of the budget for slow frames, and so risks being closed there. */
-    private static final int EXTENDED_RELEASE_CHECKS = 40;
+    /** The total of slow checks that distinguishes a slow sender from one that has paused. */
+    private static final int SLOW_SENDER_CHECKS = 100;
+
+    /** The states of a frame, in the only order in which it passes them. */
+    private enum State {
+        /** The frame is in the queue of its size class, and its connection is paused. */
+        WAITING,
+        RESERVED,
+        SLOW
+    }
 
     /** The reservations for one range of lengths. Separate queues keep frames from waiting behind much longer ones. */
     private static final class SizeClass {
@@ -66,8 +69,7 @@ final class ArrivingFrames {
         final int length;
         final SizeClass sizeClass;
         boolean isDirect;
-        boolean isReserved;
-        boolean isSlow;
+        State state = State.WAITING;
         int receivedBytes;
 
         /** The received bytes at the previous check. */
@@ -75,6 +77,8 @@ final class ArrivingFrames {
 
         /** The number of consecutive checks that found the frame slow. */
         int slowChecks;
+
+        int totalSlowChecks;
 
         Frame(ClientConnection connection, int length, SizeClass sizeClass) {
             this.connection = connection;
@@ -84,17 +88,28 @@ final class ArrivingFrames {
     }
 
     private final MemoryAccount memory;
-    private final SizeClass medium = new SizeClass(2);
+    private final SizeClass small = new SizeClass(4);
+    private final SizeClass medium = new SizeClass(4);
     private final SizeClass large = new SizeClass(1);
     private final SizeClass huge = new SizeClass(2);
-    private final List<SizeClass> sizeClasses = List.of(medium, large, huge);
+    private final List<SizeClass> sizeClasses = List.of(small, medium, large, huge);
     private final Map<ClientConnection, Frame> frames = new LinkedHashMap<>();
 
     /** The slow frames that are paused because their budget has overflowed. */
     private final Set<Frame> overflowing = new LinkedHashSet<>();
 
-    private final List<Set<Frame>> queues = List.of(medium.waiting, large.waiting, huge.waiting, overflowing);
+    private final List<Set<Frame>> queues =
+            List.of(small.waiting, medium.waiting, large.waiting, huge.waiting, overflowing);
+
+    /** The received bytes of the slow frames. */
     private long slowBytes;
+
+    /** The announced lengths of the slow frames. */
+    private long slowLengthBytes;
+
+    /** Whether the slow frames may be unable to complete. Otherwise they all do, also if their budget has shrunk since. */
+    private boolean isOverbooked;
+
     private volatile boolean hasWaiters;
 
     ArrivingFrames(MemoryAccount memory) {
@@ -115,26 +130,29 @@ final class ArrivingFrames {
         Frame frame = frames.computeIfAbsent(connection, absent -> new Frame(connection, length, sizeClass(length)));
         frame.isDirect = isDirect;
         int arrivedBytes = Math.min(length, receivedBytes);
-        slowBytes += frame.isSlow ? arrivedBytes - frame.receivedBytes : 0;
+        boolean isSlow = frame.state == State.SLOW;
+        slowBytes += isSlow ? arrivedBytes - frame.receivedBytes : 0;
         frame.receivedBytes = arrivedBytes;
-        if (!frame.isSlow && !frame.isReserved && frame.sizeClass.waiting.isEmpty() && fits(frame)) {
+        if (frame.state == State.WAITING && frame.sizeClass.waiting.isEmpty() && fits(frame)) {
             reserve(frame);
         }
-        boolean mayRead = frame.isSlow ? (arrivedBytes == length || !hasOverflowed(frame)) : frame.isReserved;
+        boolean mayRead = isSlow ? (arrivedBytes == length || !hasOverflowed(frame)) : frame.state == State.RESERVED;
         if (!mayRead) {
             frame.connection.input().paused(true);
-            (frame.isSlow ? overflowing : frame.sizeClass.waiting).add(frame);
+            (isSlow ? overflowing : frame.sizeClass.waiting).add(frame);
             hasWaiters = true;
         }
         return mayRead;
     }
 
     private boolean hasOverflowed(Frame frame) {
-        return slowBytes > memory.slowFrameBytesMax(frame.isDirect);
+        return isOverbooked && slowBytes > memory.slowFrameBytesMax(frame.isDirect);
     }
 
     private SizeClass sizeClass(int length) {
-        if (length <= MEDIUM_FRAME_BYTES) {
+        if (length <= SMALL_FRAME_BYTES) {
+            return small;
+        } else if (length <= MEDIUM_FRAME_BYTES) {
             return medium;
         }
         return length <= LARGE_FRAME_BYTES ? large : huge;
@@ -147,23 +165,25 @@ final class ArrivingFrames {
     }
 
     private static void reserve(Frame frame) {
-        frame.isReserved = true;
+        frame.state = State.RESERVED;
         frame.sizeClass.reservedBytes += frame.length;
-    }
-
-    private static void unreserve(Frame frame) {
-        frame.sizeClass.reservedBytes -= frame.isReserved ? frame.length : 0;
-        frame.isReserved = false;
     }
 
     /** Forgets the frame, if any, of a connection that is closed or whose frame has been decoded. */
     synchronized void release(ClientConnection connection) {
         Frame frame = frames.remove(connection);
-        if (frame != null) {
-            unreserve(frame);
-            slowBytes -= frame.isSlow ? frame.receivedBytes : 0;
-            frame.sizeClass.waiting.remove(frame);
-            overflowing.remove(frame);
+        if (frame == null) {
+            return;
+        }
+        switch (frame.state) {
+            case WAITING -> frame.sizeClass.waiting.remove(frame);
+            case RESERVED -> frame.sizeClass.reservedBytes -= frame.length;
+            case SLOW -> {
+                slowBytes -= frame.receivedBytes;
+                slowLengthBytes -= frame.length;
+                isOverbooked &= slowLengthBytes > memory.slowFrameBytesMax(frame.isDirect);
+                overflowing.remove(frame);
+            }
         }
     }
 
@@ -183,18 +203,67 @@ final class ArrivingFrames {
      * Takes the reservations from the slow frames that others wait for. Call every 50 ms; counting the calls keeps a pause of the
      * server from being mistaken for a slow client.
      *
+     * @param canWait returns whether a paused connection is still far from its timeout
      * @return the connections that the caller must close
      */
-    synchronized List<ClientConnection> check() {
+    synchronized List<ClientConnection> check(Predicate<ClientConnection> canWait) {
+        List<Frame> reading = frames.values().stream()
+                .filter(frame -> !frame.connection.input().isPaused())
+                .toList();
+        reading.forEach(ArrivingFrames::measure);
+        for (SizeClass sizeClass : sizeClasses) {
+            if (!sizeClass.waiting.isEmpty()) {
+                boolean mayOverbook = hasSlowSenders(sizeClass)
+                        || !sizeClass.waiting.stream().allMatch(frame -> canWait.test(frame.connection));
+                reading.stream()
+                        .filter(frame -> frame.sizeClass == sizeClass && frame.state == State.RESERVED)
+                        .filter(frame -> frame.slowChecks >= RELEASE_CHECKS)
+                        .forEach(frame -> moveToSlowBudget(frame, mayOverbook));
+            }
+        }
+        return releaseOverflow();
+    }
+
+    /** Measures the progress since the previous check. */
+    private static void measure(Frame frame) {
+        int gained = frame.receivedBytes - frame.checkedBytes;
+        frame.checkedBytes = frame.receivedBytes;
+        if (gained < Math.min(FAST_BYTES, frame.length / FRAME_CHECKS)) {
+            frame.slowChecks++;
+            frame.totalSlowChecks++;
+        } else {
+            frame.slowChecks = 0;
+        }
+    }
+
+    /** Returns whether the frames of slow senders amount to half of the reservations of a class. A single frozen client rarely does. */
+    private boolean hasSlowSenders(SizeClass sizeClass) {
+        long lengthBytes = frames.values().stream()
+                .filter(frame -> frame.sizeClass == sizeClass && frame.totalSlowChecks >= SLOW_SENDER_CHECKS)
+                .mapToLong(frame -> frame.length)
+                .sum();
+        return lengthBytes > sizeClass.reservedBytes / 2;
+    }
+
+    private void moveToSlowBudget(Frame frame, boolean mayOverbook) {
+        boolean fits = slowLengthBytes + frame.length <= memory.slowFrameBytesMax(frame.isDirect);
+        if (fits || mayOverbook) {
+            frame.state = State.SLOW;
+            frame.sizeClass.reservedBytes -= frame.length;
+            slowBytes += frame.receivedBytes;
+            slowLengthBytes += frame.length;
+            isOverbooked = !fits;
+        }
+    }
+
+    /** Releases slow frames until the others are within their budget, and returns their connections. */
+    private List<ClientConnection> releaseOverflow() {
         List<Frame> incompleteSlow = new ArrayList<>();
         long completeSlowBytes = 0;
         for (Frame frame : frames.values()) {
-            if (!frame.connection.input().isPaused() || overflowing.contains(frame)) {
-                measure(frame);
-            }
-            if (frame.isSlow && frame.receivedBytes < frame.length) {
+            if (frame.state == State.SLOW && frame.receivedBytes < frame.length) {
                 incompleteSlow.add(frame);
-            } else if (frame.isSlow) {
+            } else if (frame.state == State.SLOW) {
                 completeSlowBytes += frame.length;
             }
         }
@@ -202,27 +271,12 @@ final class ArrivingFrames {
         incompleteSlow.sort(Comparator.comparingInt(frame -> frame.receivedBytes));
         List<ClientConnection> closing = new ArrayList<>();
         for (Frame frame : incompleteSlow) {
-            if (slowBytes - completeSlowBytes > memory.slowFrameBytesMax(frame.isDirect)) {
+            if (isOverbooked && slowBytes - completeSlowBytes > memory.slowFrameBytesMax(frame.isDirect)) {
                 release(frame.connection);
                 closing.add(frame.connection);
             }
         }
         return closing;
-    }
-
-    /** Measures the progress since the previous check, and takes the reservation from a slow frame that others wait for. */
-    private void measure(Frame frame) {
-        int gained = frame.receivedBytes - frame.checkedBytes;
-        frame.checkedBytes = frame.receivedBytes;
-        frame.slowChecks = gained < Math.min(FAST_BYTES, frame.length / FRAME_CHECKS) ? frame.slowChecks + 1 : 0;
-        boolean dominatesSlowBudget = frame.length > memory.slowFrameBytesMax(frame.isDirect) / 2;
-        if (frame.isReserved
-                && !frame.sizeClass.waiting.isEmpty()
-                && frame.slowChecks >= (dominatesSlowBudget ? EXTENDED_RELEASE_CHECKS : RELEASE_CHECKS)) {
-            unreserve(frame);
-            frame.isSlow = true;
-            slowBytes += frame.receivedBytes;
-        }
     }
 
     /** Returns the paused connections whose frames fit now. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The connections that are not read because the request ring is full or their next request has no memory. Transport
@@ -127,8 +128,12 @@ public final class PausedConnections {
         largeWrites.waiting().forEach(consumer);
     }
 
-    /** Lets others pass the slow senders, and returns the senders that must be closed for that. Call every 50 ms. */
-    public List<ClientConnection> checkSlowSenders() {
-        return frames.hasWaiters() ? frames.check() : List.of();
+    /**
+     * Lets others pass the slow senders, and returns the senders that must be closed for that. Call every 50 ms.
+     *
+     * @param canWait returns whether a paused connection is still far from its timeout
+     */
+    public List<ClientConnection> checkSlowSenders(Predicate<ClientConnection> canWait) {
+        return frames.hasWaiters() ? frames.check(canWait) : List.of();
     }
 }
