@@ -122,7 +122,7 @@ public final class Client implements AutoCloseable {
 
     /**
      * Like {@link #connect}, but the client opens a new session after each expiry, with the same credentials. It ends only when it is closed or a
-     * server rejects its credentials.
+     * server rejects its credentials. While it cannot obtain them, as when the KDC is unreachable, it logs the cause and retries.
      *
      * <p>At an expiry, pending requests fail with {@link ErrorCode#SESSION_EXPIRED}, and state listeners receive {@link SessionState#EXPIRED} and
      * then {@link SessionState#CONNECTING}. Each watcher receives the event for a removed watch, and can set its watch again. Change streams

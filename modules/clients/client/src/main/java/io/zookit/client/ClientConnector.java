@@ -16,7 +16,7 @@ final class ClientConnector {
     private ClientConnector() {}
 
     static Client connect(ClientOptions options, boolean isLongLived, AddressSelector.Lookup lookup) {
-        return connect(options, isLongLived, lookup, ClientSecurity::of);
+        return connect(options, isLongLived, lookup, properties -> ClientSecurity.of(properties, isLongLived));
     }
 
     static Client connect(

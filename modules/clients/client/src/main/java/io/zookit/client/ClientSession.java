@@ -57,13 +57,13 @@ final class ClientSession {
         HANDSHAKING,
         /** Waiting for the response to an expiry check; see {@link ClientSession#needsExpiryCheck}. */
         CHECKING_EXPIRY,
-        /** The session has not expired. The server may have older data than the client has seen, so the connection must be closed. */
-        CHECKED_EXPIRY,
         /** Waiting for the response that shows whether the server is ClickHouse Keeper. */
         IDENTIFYING,
         /** SASL authentication is in progress. */
         AUTHENTICATING,
-        UP
+        UP,
+        /** The session continues, but the next tick closes this connection. */
+        UNUSABLE
     }
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -91,6 +91,8 @@ final class ClientSession {
     private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
 
     private Link link = Link.DOWN;
+    /** Why the link is {@link Link#UNUSABLE}. */
+    private String linkProblem = "";
     /** Whether {@link ClientOptions#FAIL_IF_REFUSED} is set, and no server has accepted a connection yet. */
     private boolean failsIfRefused;
 
@@ -331,8 +333,14 @@ final class ClientSession {
         }
     }
 
-    /** Reports, once per outage, that all servers have been tried without success. */
-    void unserved() {
+    /**
+     * Reports, once per outage, that all servers have been tried without success. A long-lived client also logs the reasons at intervals, because
+     * its recipes wait instead of throwing them.
+     */
+    void unserved(long now) {
+        if (series.isLongLived && !stateHolder.isOver() && connectFailures.markLogged(now)) {
+            callbacks.warn(connectFailures.text(servers) + ". Retrying");
+        }
         if (!failsIfRefused && connectFailures.markReported() && !stateHolder.isOver()) {
             String reason = connectFailures.text(servers);
             callbacks.later(() -> troubleListener.accept(reason));
@@ -366,7 +374,7 @@ final class ClientSession {
             handleConnectResponse(frame, now);
             return;
         }
-        if (link == Link.CHECKED_EXPIRY) {
+        if (link == Link.UNUSABLE) {
             return;
         }
         if (link == Link.IDENTIFYING) {
@@ -426,8 +434,8 @@ final class ClientSession {
             }
             return null;
         }
-        if (link == Link.CHECKED_EXPIRY) {
-            return "the server has refused the session, which has not expired; it may have an older zxid than this client has seen";
+        if (link == Link.UNUSABLE) {
+            return linkProblem;
         }
         if (now >= timers.readDeadline()) {
             return "no data received from the server for " + timers.silence(now) + " ms";
@@ -462,7 +470,8 @@ final class ClientSession {
             return;
         }
         if (link == Link.CHECKING_EXPIRY) {
-            link = Link.CHECKED_EXPIRY;
+            dropConnection(
+                    "the server has refused the session, which has not expired; it may have an older zxid than this client has seen");
             timers.expiryCheckRenewedSession();
             return;
         }
@@ -489,8 +498,8 @@ final class ClientSession {
     }
 
     private void continueSasl(SaslHandshake handshake, byte @Nullable [] body, long now) {
-        if (!handshake.refusal().isEmpty()) {
-            failAuthentication(handshake.refusal());
+        if (!handshake.failure().isEmpty()) {
+            failAuthentication(handshake.failure(), handshake.isRejected());
         } else if (body == null) {
             serve(now);
         } else {
@@ -498,9 +507,19 @@ final class ClientSession {
         }
     }
 
-    private void failAuthentication(String reason) {
-        stateHolder.refused(reason);
-        end(SessionState.AUTH_FAILED);
+    /** Ends the client. A long-lived one reconnects instead, unless a server has rejected its credentials. */
+    private void failAuthentication(String reason, boolean isRejected) {
+        if (series.isLongLived && !isRejected) {
+            dropConnection(reason);
+        } else {
+            stateHolder.refused(reason);
+            end(SessionState.AUTH_FAILED);
+        }
+    }
+
+    private void dropConnection(String reason) {
+        link = Link.UNUSABLE;
+        linkProblem = reason;
     }
 
     /** Starts normal operation: sends the credentials, then the watches, then the queued requests. */
@@ -515,7 +534,7 @@ final class ClientSession {
 
     private void handleAuthResponse(long renewalKey, int error) {
         if (error != 0) {
-            failAuthentication("the server rejected the credentials");
+            failAuthentication("the server rejected the credentials", true);
             return;
         }
         Call.Completion completion = credentials.accepted(renewalKey);

@@ -9,9 +9,11 @@ import java.util.Deque;
  */
 final class ConnectFailures {
     private static final int REASONS_MAX = 4;
+    private static final long LOG_INTERVAL_MILLIS = 30_000;
 
     private final Deque<String> newest = new ArrayDeque<>();
     private boolean reported;
+    private long nextLogMillis = Long.MIN_VALUE;
 
     /**
      * Records a failed attempt or a lost connection.
@@ -37,6 +39,15 @@ final class ConnectFailures {
         boolean first = !reported;
         reported = true;
         return first;
+    }
+
+    /** Returns true at most once in 30 seconds. */
+    boolean markLogged(long now) {
+        if (now < nextLogMillis) {
+            return false;
+        }
+        nextLogMillis = now + LOG_INTERVAL_MILLIS;
+        return true;
     }
 
     /** Returns a human-readable summary. */

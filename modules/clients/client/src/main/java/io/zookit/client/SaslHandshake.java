@@ -11,15 +11,21 @@ final class SaslHandshake {
     private static final int ROOM = 64;
 
     private final Login login;
-    private String refusal = "";
+    private String failure = "";
+    private boolean isRejected;
 
     SaslHandshake(Login login) {
         this.login = login;
     }
 
     /** Returns why authentication failed, or an empty string if it has not failed. */
-    String refusal() {
-        return refusal;
+    String failure() {
+        return failure;
+    }
+
+    /** Returns whether the {@link #failure} is the server's rejection of the credentials. */
+    boolean isRejected() {
+        return isRejected;
     }
 
     /** Returns the body of the first request, or {@code null} if there is none. */
@@ -31,13 +37,14 @@ final class SaslHandshake {
      * Returns the body of the next request.
      *
      * @param answer the response to the previous request, including its header
-     * @return {@code null} if the exchange is over; it has succeeded unless there is a {@link #refusal}
+     * @return {@code null} if the exchange is over; it has succeeded unless there is a {@link #failure}
      */
     byte @Nullable [] next(JuteReader answer) {
         answer.readInt();
         answer.readLong();
         if (answer.readInt() != 0) {
-            refusal = "the server rejected the SASL login; see the server log";
+            isRejected = true;
+            failure = "the server rejected the SASL login; see the server log";
             return null;
         }
         byte[] token = answer.readBuffer();
@@ -57,8 +64,8 @@ final class SaslHandshake {
             JuteWriter body = new JuteWriter(ROOM + token.length);
             body.writeBuffer(token);
             return body.toByteArray();
-        } catch (IOException refused) {
-            refusal = String.valueOf(refused.getMessage());
+        } catch (IOException local) {
+            failure = String.valueOf(local.getMessage());
             return null;
         }
     }

@@ -232,7 +232,7 @@ final class SocketDriver implements Runnable {
             connectDeadline =
                     now + Math.max(scaled(CONNECT_TIMEOUT_MILLIS_MIN), session.timeoutMillis() / addresses.count());
             channel = next;
-            open(next);
+            establish(next);
         } catch (UnknownHostException failure) {
             session.unreachable(failure.toString());
             recordFailedAttempt();
@@ -245,12 +245,13 @@ final class SocketDriver implements Runnable {
         return new ServerChannel(to, security, responseBytesMax);
     }
 
-    private void open(ServerChannel next) {
+    /** Starts or continues to connect. Key stores and login modules also throw unchecked exceptions, which fail only this attempt. */
+    private void establish(ServerChannel next) {
         try {
-            if (next.open(selector)) {
+            if (next.isNew() ? next.open(selector) : next.establish()) {
                 startHandshake(next);
             }
-        } catch (IOException failure) {
+        } catch (IOException | RuntimeException failure) {
             onFailure(next, failure);
         }
     }
@@ -268,16 +269,14 @@ final class SocketDriver implements Runnable {
     }
 
     private void onSelected(ServerChannel from, SelectionKey key) {
-        try {
-            if (!from.isEstablished()) {
-                if (from.establish()) {
-                    startHandshake(from);
-                }
-            } else if (key.isReadable()) {
+        if (!from.isEstablished()) {
+            establish(from);
+        } else if (key.isReadable()) {
+            try {
                 receive(from);
+            } catch (IOException | WireFormatException | IllegalArgumentException failure) {
+                onFailure(from, failure);
             }
-        } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            onFailure(from, failure);
         }
     }
 
@@ -351,7 +350,7 @@ final class SocketDriver implements Runnable {
         }
         ServerChannel candidate = mover == null ? null : mover.candidate();
         if (candidate != null && candidate.isNew()) {
-            open(candidate);
+            establish(candidate);
         }
         flush(candidate);
         // Last, because a failed candidate releases requests for the member.
@@ -405,7 +404,7 @@ final class SocketDriver implements Runnable {
     private void recordFailedAttempt() {
         failedAttempts++;
         if (failedAttempts >= addresses.count()) {
-            session.unserved();
+            session.unserved(now());
         }
     }
 

@@ -344,14 +344,14 @@ class ClientSessionTest extends SessionWithoutSocket {
     void connectFailureIsReportedOnceUntilAConnectSucceeds() {
         session.unreachable("one (::1): refused");
         session.disconnected("one (127.0.0.1): closed", 0);
-        session.unserved();
-        session.unserved();
+        session.unserved(0);
+        session.unserved(0);
         String both = "No server of [one:2181] responds."
                 + " Last tried one (127.0.0.1): closed; before that one (::1): refused";
         assertEquals(List.of(both), connectFailures);
         connect(SESSION_ID, 0);
         session.disconnected("one: gone", 0);
-        session.unserved();
+        session.unserved(0);
         assertEquals(List.of(both, "No server of [one:2181] responds. Last tried one: gone"), connectFailures);
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.ServerList.Server;
+import io.zookit.client.security.FakeKerberos;
 import io.zookit.model.ErrorCode;
 import io.zookit.wire.ConnectRequest;
 import java.io.IOException;
@@ -15,16 +16,20 @@ import java.net.InetAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ConnectingTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -156,6 +161,49 @@ class ConnectingTest {
             ClientException unproven =
                     assertThrows(ClientException.class, () -> client.blocking().authenticate("digest", new byte[0]));
             assertTrue(unproven.getMessage().contains("nowhere.invalid"), unproven.getMessage());
+        }
+    }
+
+    @Test
+    void aLongLivedClientWaitsUntilItsServerResolves() throws Exception {
+        AtomicInteger lookups = new AtomicInteger();
+        try (HandshakeOnlyServer server = HandshakeOnlyServer.start();
+                Client client = ClientConnector.connect(options("zk.invalid:" + server.port()), true, host -> {
+                    if (lookups.incrementAndGet() == 1) {
+                        throw new UnknownHostException(host);
+                    }
+                    return new InetAddress[] {InetAddress.getLoopbackAddress()};
+                })) {
+            await(SessionState.CONNECTED);
+            assertEquals(server.port(), client.sessionId());
+        }
+    }
+
+    /** A connect request would renew the session of a client that cannot work. */
+    @Test
+    void withoutATicketOnlyALongLivedClientContinuesAndItSendsNoConnectRequest(@TempDir Path directory)
+            throws Exception {
+        Map<String, String> properties = Map.of(
+                "java.security.auth.login.config",
+                FakeKerberos.select(directory, FakeKerberos.Result.PRINCIPAL),
+                "zookeeper.server.principal",
+                "zookeeper/localhost");
+        BlockingQueue<String> troubles = new LinkedBlockingQueue<>();
+        try (HandshakeOnlyServer server = HandshakeOnlyServer.start()) {
+            ClientOptions options =
+                    options(server.name()).withProperties(properties).withTroubleListener(troubles::add);
+            try (Client client = Client.connectLongLived(options)) {
+                String trouble = troubles.take();
+                assertTrue(trouble.contains("Kerberos"), trouble);
+                assertEquals(SessionState.CONNECTING, client.state());
+                assertEquals(List.of(), List.copyOf(server.greeted));
+            }
+            try (Client client = Client.connect(options)) {
+                ClientException failure = assertThrows(
+                        ClientException.class, () -> client.blocking().get("/a"));
+                assertEquals(ErrorCode.AUTH_FAILED, failure.code());
+                assertTrue(failure.getMessage().contains("Kerberos"), failure.getMessage());
+            }
         }
     }
 

@@ -45,7 +45,7 @@ class ReceivingTest {
                             ServerList.parse(server.address(), new Random(1)).servers(),
                             InetAddress::getAllByName,
                             new Random(1)),
-                    ClientSecurity.of(Map.of()),
+                    ClientSecurity.of(Map.of(), false),
                     callbacks,
                     new Random(1),
                     2 * LONG_BODY.length);

@@ -183,7 +183,7 @@ class SecureConnectionTest {
             SocketDriver driver = new SocketDriver(
                     session,
                     new AddressSelector(servers.servers(), InetAddress::getAllByName, new Random(1)),
-                    ClientSecurity.of(properties(trusted)),
+                    ClientSecurity.of(properties(trusted), false),
                     callbacks,
                     new Random(1),
                     1 << 20);

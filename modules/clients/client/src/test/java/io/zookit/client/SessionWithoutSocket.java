@@ -23,25 +23,33 @@ abstract class SessionWithoutSocket {
     final List<SessionState> states = new ArrayList<>();
     final List<String> connectFailures = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
-    final ClientSession session = new ClientSession(
-            new SessionSeries(
-                    ClientOptions.of("one/app")
-                            .withSessionTimeout(Duration.ofMillis(TIMEOUT))
-                            .withStateListener(states::add)
-                            .withTroubleListener(connectFailures::add),
-                    false),
-            ServerList.parse("one/app", new Random(1)),
-            new ClientSession.Callbacks() {
-                @Override
-                public void later(Runnable step) {
-                    step.run();
-                }
+    final ClientSession session;
 
-                @Override
-                public void warn(String problem) {
-                    warnings.add(problem);
-                }
-            });
+    SessionWithoutSocket() {
+        this(false);
+    }
+
+    SessionWithoutSocket(boolean isLongLived) {
+        session = new ClientSession(
+                new SessionSeries(
+                        ClientOptions.of("one/app")
+                                .withSessionTimeout(Duration.ofMillis(TIMEOUT))
+                                .withStateListener(states::add)
+                                .withTroubleListener(connectFailures::add),
+                        isLongLived),
+                ServerList.parse("one/app", new Random(1)),
+                new ClientSession.Callbacks() {
+                    @Override
+                    public void later(Runnable step) {
+                        step.run();
+                    }
+
+                    @Override
+                    public void warn(String problem) {
+                        warnings.add(problem);
+                    }
+                });
+    }
 
     static Call<Integer> descendants(String path) {
         return call(OpCode.GET_ALL_CHILDREN_NUMBER, path);

@@ -26,20 +26,22 @@ public final class ClientSecurity {
     /**
      * Reads the properties and the files that they name.
      *
+     * @param isLongLived whether the client waits for a KDC that is unreachable
      * @throws IllegalArgumentException if one is invalid; the message names it and the problem
      */
-    public static ClientSecurity of(Map<String, String> properties) {
+    public static ClientSecurity of(Map<String, String> properties, boolean isLongLived) {
         return of(
                 isTrue(properties, SECURE, "false")
                         ? TlsConnector.open(properties)
                         : (channel, host, port) -> new PlainWire(channel),
-                properties);
+                properties,
+                isLongLived);
     }
 
-    static ClientSecurity of(Connector connector, Map<String, String> properties) {
+    static ClientSecurity of(Connector connector, Map<String, String> properties, boolean isLongLived) {
         String file = properties.getOrDefault(LOGINS, "");
         boolean usesSasl = !file.isEmpty() && isTrue(properties, SASL, "true");
-        return new ClientSecurity(connector, usesSasl ? SaslLogins.open(file, properties) : Logins.NONE);
+        return new ClientSecurity(connector, usesSasl ? SaslLogins.open(file, properties, isLongLived) : Logins.NONE);
     }
 
     private static boolean isTrue(Map<String, String> properties, String name, String otherwise) {

@@ -5,8 +5,10 @@ import io.zookit.sasl.LoginSection;
 import io.zookit.sasl.SaslFailure;
 import io.zookit.sasl.SaslInitiator;
 import io.zookit.spi.ServerClock;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.FileSystemException;
 import java.util.Map;
 import java.util.Optional;
 import javax.security.auth.login.LoginException;
@@ -21,12 +23,33 @@ final class SaslLogins implements Logins {
     private static final String SERVER_NAME = "zk-sasl-md5";
     private static final long LEAST_PAUSE_MILLIS = 60_000;
 
-    private final SaslInitiator initiator;
-    private final Map<String, String> properties;
+    /** The pause between attempts at a first login that has failed. */
+    private static final long FIRST_LOGIN_PAUSE_MILLIS = 5_000;
 
-    private SaslLogins(SaslInitiator initiator, Map<String, String> properties) {
-        this.initiator = initiator;
+    private final LoginSection section;
+    private final Map<String, String> properties;
+    private final boolean isLongLived;
+    private final ServerClock clock;
+    /** Null until the first login has succeeded. */
+    private @Nullable SaslInitiator initiator;
+
+    private String loginFailure = "";
+    private long nextLoginMillis = Long.MIN_VALUE;
+
+    /** @throws LoginException if the login fails, except that a long-lived client waits for an unreachable KDC */
+    SaslLogins(LoginSection section, Map<String, String> properties, boolean isLongLived, ServerClock clock)
+            throws LoginException {
+        this.section = section;
         this.properties = properties;
+        this.isLongLived = isLongLived;
+        this.clock = clock;
+        try {
+            initiator();
+        } catch (LoginException failure) {
+            if (!isLongLived || !isKdcUnreachable(failure)) {
+                throw failure;
+            }
+        }
     }
 
     /**
@@ -36,7 +59,7 @@ final class SaslLogins implements Logins {
      * @return {@code Logins.NONE} if no section was named explicitly and the file lacks the default one
      * @throws IllegalArgumentException if the configuration is invalid or the login fails
      */
-    static Logins open(String file, Map<String, String> properties) {
+    static Logins open(String file, Map<String, String> properties, boolean isLongLived) {
         String name = properties.get("zookeeper.sasl.clientconfig");
         try {
             Optional<LoginSection> section = LoginSection.read(name == null ? "Client" : name, file);
@@ -46,20 +69,53 @@ final class SaslLogins implements Logins {
             if (section.isEmpty()) {
                 return Logins.NONE;
             }
-            SaslInitiator initiator =
-                    SaslInitiator.open(section.get(), PROTOCOL, SERVER_NAME, ServerClock.system(), LEAST_PAUSE_MILLIS);
-            return new SaslLogins(initiator, properties);
+            return new SaslLogins(section.get(), properties, isLongLived, ServerClock.system());
         } catch (LoginException refused) {
             throw new IllegalArgumentException(refused.getMessage(), refused);
+        }
+    }
+
+    /** A file that cannot be read is a mistake in the configuration. */
+    private static boolean isKdcUnreachable(@Nullable Throwable failure) {
+        return switch (failure) {
+            case null -> false;
+            case FileNotFoundException _, FileSystemException _ -> false;
+            case IOException _ -> true;
+            default -> isKdcUnreachable(failure.getCause());
+        };
+    }
+
+    private SaslInitiator initiator() throws LoginException {
+        if (initiator != null) {
+            return initiator;
+        }
+        if (clock.monotonicMillis() < nextLoginMillis) {
+            throw new LoginException(loginFailure);
+        }
+        try {
+            initiator = SaslInitiator.open(section, PROTOCOL, SERVER_NAME, clock, LEAST_PAUSE_MILLIS);
+            return initiator;
+        } catch (LoginException failure) {
+            loginFailure = String.valueOf(failure.getMessage());
+            nextLoginMillis = clock.monotonicMillis() + FIRST_LOGIN_PAUSE_MILLIS;
+            throw failure;
         }
     }
 
     @Override
     public Login login(InetAddress address, String host) throws IOException {
         try {
-            return new Running(initiator.begin(principal(address, host), host));
+            Running login = new Running(initiator().begin(principal(address, host), host));
+            if (isLongLived) {
+                // Needs the KDC. A failure after the connect request would renew the session at each retry, and so keep
+                // its locks from clients that can work.
+                login.begin();
+            }
+            return login;
         } catch (SaslException refused) {
             throw explained(refused);
+        } catch (LoginException failure) {
+            throw new IOException(failure.getMessage(), failure);
         }
     }
 
@@ -82,10 +138,19 @@ final class SaslLogins implements Logins {
     }
 
     /** A SASL exchange in progress with one server. */
-    private record Running(SaslInitiator.Proof proof) implements Login {
+    private static final class Running implements Login {
+        private final SaslInitiator.Proof proof;
+        private byte @Nullable [] first;
+
+        Running(SaslInitiator.Proof proof) {
+            this.proof = proof;
+        }
+
         @Override
         public byte[] begin() throws IOException {
-            byte[] first = proof.begins() ? step(new byte[0]) : null;
+            if (first == null && proof.begins()) {
+                first = step(new byte[0]);
+            }
             return first == null ? new byte[0] : first;
         }
 

@@ -35,9 +35,9 @@ public final class TlsConnector implements Connector {
         }
     }
 
-    /** Like {@link ClientSecurity#of(Map)}, with a TLS configuration that has already been read. */
+    /** Like {@link ClientSecurity#of(Map, boolean)} for one session, with a TLS configuration that has already been read. */
     public static ClientSecurity security(ClientTls tls, Map<String, String> properties) {
-        return ClientSecurity.of(new TlsConnector(tls), properties);
+        return ClientSecurity.of(new TlsConnector(tls), properties, false);
     }
 
     @Override
