@@ -5,7 +5,6 @@ import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.model.ZnodePath;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +39,8 @@ public final class SubtreeCache implements AutoCloseable {
     private final CachedZnodes znodes;
     private final SubtreeReader reader;
     private volatile boolean closed;
-    /** The updates that the listener has not received, at most one for each path. Guarded by this. */
-    private Map<String, Update> pending = new LinkedHashMap<>();
+    /** Guarded by this. */
+    private final PendingUpdates pending = new PendingUpdates();
     /** Guarded by this. */
     private boolean isDeliveryScheduled;
 
@@ -56,7 +55,8 @@ public final class SubtreeCache implements AutoCloseable {
      * Loads a subtree, whose root need not exist, and follows it until the cache is closed. Waits until the subtree is loaded, however long the
      * servers are unreachable. The listeners run on the client's callback thread, and may be called before or after this method returns.
      *
-     * @param listener receives an update for each loaded znode, and for each later change. Updates of one znode are merged while it lags
+     * @param listener receives an update for each loaded znode, and for each later change. Updates of one znode are merged while it lags.
+     *     A child is always created after its parent and deleted before it. A znode that is replaced has a deletion and a creation
      * @param failed receives the failure that ends the updates, such as the end of the client or an unreadable root
      * @throws ClientException if that failure occurs during the load
      */
@@ -98,12 +98,7 @@ public final class SubtreeCache implements AutoCloseable {
 
     private void enqueue(Update update) {
         synchronized (this) {
-            pending.merge(
-                    update.path(),
-                    update,
-                    (earlier, later) -> earlier.before() == null && later.after() == null
-                            ? null
-                            : new Update(later.path(), earlier.before(), later.after()));
+            pending.add(update);
             if (isDeliveryScheduled) {
                 return;
             }
@@ -113,10 +108,8 @@ public final class SubtreeCache implements AutoCloseable {
     }
 
     private synchronized Collection<Update> takePending() {
-        Collection<Update> updates = pending.values();
-        pending = new LinkedHashMap<>();
         isDeliveryScheduled = false;
-        return updates;
+        return pending.take();
     }
 
     private <T> void call(Consumer<T> target, T argument) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -200,6 +201,32 @@ class SubtreeCacheTest {
         blocked.release();
         assertConverges(cache, "{/t=19}");
         assertEquals(2, updates.get());
+    }
+
+    @Test
+    void aBlockedListenerReceivesAChangedParentsDeletionAfterItsChilds() {
+        create("/t/a/x");
+        List<String> deleted = new CopyOnWriteArrayList<>();
+        SubtreeCache cache = SubtreeCache.follow(
+                link.client(),
+                "/t",
+                update -> {
+                    updated(update);
+                    if (update.after() == null) {
+                        deleted.add(update.path());
+                    }
+                },
+                failures::add);
+        assertConverges(cache, "{/t=, /t/a=, /t/a/x=1}");
+        Semaphore blocked = new Semaphore(0);
+        link.client().later(blocked::acquireUninterruptibly);
+        zk.set("/t/a", "2".getBytes(UTF_8), -1);
+        await("the change", () -> text(cache.znodes()).contains("/t/a=2"));
+        zk.deleteRecursively("/t/a");
+        await("the deletions", () -> cache.znodes().size() == 1);
+        blocked.release();
+        await("the listener", () -> deleted.size() == 2);
+        assertEquals(List.of("/t/a/x", "/t/a"), deleted);
     }
 
     @Test
