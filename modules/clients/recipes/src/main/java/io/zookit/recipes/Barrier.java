@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A double barrier, which lets several clients start and finish together. A client creates one ephemeral znode on
  * entering and another when it is done; both disappear if its session ends. A barrier's path cannot be reused, and
  * applications must not write data to that znode.
+ *
+ * <p>Once a client has entered, an expiry fails its calls, even if it is long-lived. The others may have counted it, so a second entry could open
+ * the barrier early, or wait for clients that have left.
  */
 public final class Barrier implements AutoCloseable {
     private static final String ENTERED = "in-";
@@ -29,13 +32,13 @@ public final class Barrier implements AutoCloseable {
     private final Client client;
     private final String path;
     private final String entered;
-    private final @Nullable List<Acl> acl;
+    private final Requests entryRequests;
     private final Set<ChangeSignal> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    private Barrier(Client client, String path, String entered, @Nullable List<Acl> acl) {
-        this.acl = acl == null ? null : List.copyOf(acl);
-        this.client = client.direct();
+    private Barrier(Requests entryRequests, String path, String entered) {
+        this.entryRequests = entryRequests;
+        this.client = entryRequests.client();
         this.path = path;
         this.entered = entered;
     }
@@ -49,19 +52,19 @@ public final class Barrier implements AutoCloseable {
     public static Barrier enter(Client client, String path, int clients, @Nullable List<Acl> acl)
             throws InterruptedException {
         try {
-            return enterAndWait(client.session(), path, clients, acl);
+            return Requests.waiting(client, Deadline.NO_LIMIT)
+                    .withAcl(acl == null ? null : List.copyOf(acl))
+                    .inSessionOfCreate(requests -> enterAndWait(requests, path, clients));
         } catch (ClientException failure) {
             Requests.throwIfInterrupt(failure);
             throw failure;
         }
     }
 
-    private static Barrier enterAndWait(Client client, String path, int clients, @Nullable List<Acl> acl)
-            throws InterruptedException {
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
+    private static Barrier enterAndWait(Requests requests, String path, int clients) throws InterruptedException {
         requests.ensure(path, InheritedAcl.Use.STATE);
         String entered = requests.createOnce(path, ENTERED, List.of(""), null).get(0);
-        Barrier barrier = new Barrier(client, path, ZnodePath.name(entered), acl);
+        Barrier barrier = new Barrier(requests, path, ZnodePath.name(entered));
         boolean all = false;
         try {
             barrier.awaitAll(clients, requests);
@@ -135,7 +138,7 @@ public final class Barrier implements AutoCloseable {
     }
 
     private void leaveAndWait() throws InterruptedException {
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
+        Requests requests = entryRequests.withoutTimeout();
         String done = ZnodePath.child(path, doneName(entered));
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline(), waiting)) {
             for (Optional<String> busy = Optional.of(entered); busy.isPresent(); busy = firstBusy(requests)) {

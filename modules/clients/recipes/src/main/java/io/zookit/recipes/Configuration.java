@@ -100,8 +100,11 @@ public final class Configuration implements AutoCloseable {
      */
     public static int publish(Client client, String path, UnaryOperator<byte @Nullable []> change) {
         // A lost write of an earlier session could still be executed after a read in the next one.
-        Client session = client.direct().session();
-        Requests requests = Requests.of(session);
+        return Requests.of(client).inSession(requests -> publish(requests, path, change));
+    }
+
+    private static int publish(Requests requests, String path, UnaryOperator<byte @Nullable []> change) {
+        Client session = requests.client();
         RetryLimit limit = requests.retryLimit();
         while (true) {
             Data old = requests.retry(() -> session.get(path, null));

@@ -52,11 +52,11 @@ public final class Election implements AutoCloseable {
     public static Election join(Client client, String path, String name, @Nullable List<Acl> acl) {
         byte[] data = name.getBytes(StandardCharsets.UTF_8);
         List<Acl> ownAcl = acl == null ? null : List.copyOf(acl);
-        return new Election(client, timeout -> {
-            Client session = client.direct().session();
-            Requests requests = Requests.waiting(session, timeout).withAcl(ownAcl);
-            return WaitQueueEntry.append(session, requests, path, CANDIDATE, List.of(""), data);
-        });
+        return new Election(
+                client,
+                timeout -> Requests.waiting(client, timeout)
+                        .withAcl(ownAcl)
+                        .inSession(requests -> WaitQueueEntry.append(requests, path, CANDIDATE, List.of(""), data)));
     }
 
     /**
@@ -106,7 +106,9 @@ public final class Election implements AutoCloseable {
         while (true) {
             try {
                 WaitQueueEntry waiting = joined(deadline);
-                boolean leads = waiting.await(_ -> true, Requests.waiting(waiting.session(), deadline.remaining()));
+                boolean leads = waiting.await(
+                        _ -> true,
+                        Requests.waiting(client, deadline.remaining()).boundTo(waiting.session()));
                 if (leads) {
                     entry = waiting;
                 }

@@ -8,12 +8,14 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +73,12 @@ public final class Group implements AutoCloseable {
 
     /** Like {@link #join(Client, String, String, String)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Optional<Member> join(Client client, String path, String name, String text, @Nullable List<Acl> acl) {
-        Supplier<Optional<Entry>> join = () -> create(client.session(), path, name, text, acl);
+        Supplier<Optional<Entry>> join = () -> {
+            List<Client> uncertain = new ArrayList<>();
+            return Requests.waiting(client, Deadline.NO_LIMIT)
+                    .withAcl(acl)
+                    .inSession(requests -> create(requests, path, name, text, uncertain));
+        };
         return join.get().map(entry -> {
             if (!client.isLongLived()) {
                 return new Member(entry::delete);
@@ -82,10 +89,14 @@ public final class Group implements AutoCloseable {
         });
     }
 
+    /**
+     * @param uncertain the expired sessions in which this call may have created the znode. The servers can keep such a session for longer than the
+     *     client, and its znode is then the caller's until {@link Rejoining} replaces it
+     */
     private static Optional<Entry> create(
-            Client client, String path, String name, String text, @Nullable List<Acl> acl) {
+            Requests requests, String path, String name, String text, List<Client> uncertain) {
+        Client client = requests.client();
         String own = ZnodePath.child(path, name);
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         List<Acl> ownAcl = requests.aclBelow(path, InheritedAcl.Use.DATA);
         RetryLimit limit = requests.retryLimit();
         // Whether an earlier create of this call may have succeeded although its response was lost.
@@ -108,19 +119,21 @@ public final class Group implements AutoCloseable {
                         limit.check(failure);
                         continue;
                     }
-                    if (!before) {
+                    if (!before && uncertain.isEmpty()) {
                         return Optional.empty();
                     }
                 }
                 Optional<Stat> there = requests.ifExists(() -> client.direct().stat(own, null));
                 if (there.isPresent()) {
-                    return isOwn(client, there.get())
-                            ? Optional.of(new Entry(client, own, there.get().czxid()))
-                            : Optional.empty();
+                    return Stream.concat(uncertain.stream(), open ? Stream.of(client) : Stream.empty())
+                            .filter(session -> isOwn(session, there.get()))
+                            .findFirst()
+                            .map(session -> new Entry(session, own, there.get().czxid()));
                 }
             }
         } catch (RuntimeException failure) {
             if (open) {
+                uncertain.add(client);
                 // Delete the znode that this call may have created; otherwise the name would stay in use although the
                 // caller has no Member to close.
                 Cleanup.deleteIf(client.direct(), own, stat -> isOwn(client, stat));

@@ -131,7 +131,7 @@ final class ItemSearch {
         try {
             return claim.create(claimAcl.get(), requests).map(token -> {
                 Data work = requests.retry(() -> client.get(item, null));
-                return new Item(client, claim, work.bytes(), token);
+                return new Item(requests.withoutTimeout(), claim, work.bytes(), token);
             });
         } catch (RuntimeException failure) {
             if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * fencing token ({@link #token}) with each write, and make the protected resource reject any token below the highest
  * that it has seen.
  *
- * <p>A lock, and the wait for one, end with the session in which they were requested, even if the client is long-lived.
+ * <p>A lock ends with the session that has acquired it, even if the client is long-lived. If the session of such a client expires during the wait,
+ * the call joins the end of the queue in the next session.
  *
  * <p>This lock interoperates with Curator and kazoo locks on the same path. {@code docs/develop/recipes.md} lists the
  * compatible lock types. Each contender has three znodes, such as {@code write-<id>-lock-<n>},
@@ -89,7 +90,7 @@ public final class Lock implements AutoCloseable {
     /** Like {@link #exclusive(Client, String, Duration)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Optional<Lock> exclusive(Client client, String path, Duration patience, @Nullable List<Acl> acl)
             throws InterruptedException {
-        return acquire(client.session(), path, Mode.EXCLUSIVE, patience, acl);
+        return acquire(client, path, Mode.EXCLUSIVE, patience, acl);
     }
 
     /** Waits until the lock has no exclusive holder. */
@@ -110,22 +111,24 @@ public final class Lock implements AutoCloseable {
     /** Like {@link #shared(Client, String, Duration)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Optional<Lock> shared(Client client, String path, Duration patience, @Nullable List<Acl> acl)
             throws InterruptedException {
-        return acquire(client.session(), path, Mode.SHARED, patience, acl);
+        return acquire(client, path, Mode.SHARED, patience, acl);
     }
 
     private static Optional<Lock> acquire(
             Client client, String path, Mode mode, Duration timeout, @Nullable List<Acl> acl)
             throws InterruptedException {
-        Requests requests = Requests.waiting(client, timeout).withAcl(acl);
-        WaitQueueEntry entry;
         try {
-            entry = WaitQueueEntry.append(client.direct(), requests, path, mode.prefix, mode.suffixes(), null);
+            return Requests.waiting(client, timeout).withAcl(acl).inSession(requests -> acquire(requests, path, mode));
         } catch (Deadline.ExceededException exceeded) {
             return Optional.empty();
         } catch (ClientException failure) {
             Requests.throwIfInterrupt(failure);
             throw failure;
         }
+    }
+
+    private static Optional<Lock> acquire(Requests requests, String path, Mode mode) throws InterruptedException {
+        WaitQueueEntry entry = WaitQueueEntry.append(requests, path, mode.prefix, mode.suffixes(), null);
         Predicate<String> conflicts =
                 name -> mode == Mode.EXCLUSIVE || !READER.matcher(name).find();
         boolean acquired = false;

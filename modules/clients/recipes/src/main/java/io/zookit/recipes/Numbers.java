@@ -14,7 +14,7 @@ public final class Numbers {
     /**
      * Returns a number that is larger than every number returned from this znode before. A lost response leaves a gap.
      *
-     * @throws ClientException if the znode is not writable, the session has ended, or the connection was lost repeatedly
+     * @throws ClientException if the znode is not writable, the client has ended, or the connection was lost repeatedly
      */
     public static int next(Client client, String path) {
         return next(client, path, null);
@@ -31,7 +31,7 @@ public final class Numbers {
             } catch (ClientException failure) {
                 if (failure.code() == ErrorCode.NO_NODE) {
                     requests.ensurePersistent(path);
-                } else {
+                } else if (!Requests.isSessionReplaced(client, failure)) {
                     attempts.failed(failure);
                 }
             }

@@ -3,6 +3,7 @@ package io.zookit.recipes;
 import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.SessionState;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Sends the blocking requests of one recipe call and retries them after connection losses. Every method that blocks
  * throws {@link ClientException} when a request fails permanently, and {@link Deadline.ExceededException} when a
  * response does not arrive in time. Callers pass futures of {@link Client#direct}, which no callback can delay.
+ *
+ * <p>This class holds the rule for a long-lived client: a retry waits for the next connection, and a call continues in the next session.
  */
 final class Requests {
     /**
@@ -28,20 +32,32 @@ final class Requests {
      */
     private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The part of a call that must stay in one session. */
+    interface SessionCall<T, E extends Exception> {
+        T run(Requests requests) throws E;
+    }
+
     private final Client client;
+    /** Whether the caller's client is long-lived, even if {@link #client} is a view of one of its sessions. */
+    private final boolean isLongLived;
+
     private final Deadline deadline;
     private final boolean waitsForSession;
     private @Nullable List<Acl> acl;
+    private boolean hasSeenExpiry;
+    /** Whether the last {@link #createOnce} may have created its znodes. */
+    private boolean mayExist;
 
-    private Requests(Client client, Duration timeout, boolean waitsForSession) {
+    private Requests(Client client, boolean isLongLived, Duration timeout, boolean waitsForSession) {
         this.client = client.direct();
+        this.isLongLived = isLongLived;
         this.deadline = new Deadline(client.environment(), timeout);
         this.waitsForSession = waitsForSession;
     }
 
     /** Creates the requests for a call that does not wait for other clients. */
     static Requests of(Client client) {
-        return new Requests(client, Deadline.NO_LIMIT, false);
+        return new Requests(client, client.isLongLived(), Deadline.NO_LIMIT, false);
     }
 
     /**
@@ -49,7 +65,42 @@ final class Requests {
      * first connection.
      */
     static Requests waiting(Client client, Duration timeout) {
-        return new Requests(client, timeout, true);
+        return new Requests(client, client.isLongLived(), timeout, true);
+    }
+
+    /** Returns requests with the same rule, deadline and ACL that are sent only in the given session. */
+    Requests boundTo(Client session) {
+        return new Requests(session, isLongLived, deadline.remaining(), waitsForSession).withAcl(acl);
+    }
+
+    /** Returns the requests for a later call on something that this call has obtained in its session. */
+    Requests withoutTimeout() {
+        return new Requests(client, isLongLived, Deadline.NO_LIMIT, waitsForSession).withAcl(acl);
+    }
+
+    /** Runs a call in the current session. After an expiry, a long-lived client starts it again in the next one, unless a write's outcome is unknown. */
+    <T, E extends Exception> T inSession(SessionCall<T, E> call) throws E {
+        return inSession(call, _ -> true);
+    }
+
+    /** Like {@link #inSession(SessionCall)}, for a call that must not start again once {@link #createOnce} may have created its znodes. */
+    <T, E extends Exception> T inSessionOfCreate(SessionCall<T, E> call) throws E {
+        return inSession(call, expired -> !expired.mayExist);
+    }
+
+    private <T, E extends Exception> T inSession(SessionCall<T, E> call, Predicate<Requests> mayRestart) throws E {
+        while (true) {
+            Requests bound = boundTo(client.session());
+            try {
+                return call.run(bound);
+            } catch (ClientException failure) {
+                // The application's code may have thrown the expiry of another session.
+                boolean hasExpired = bound.hasSeenExpiry && isSessionReplaced(client, failure);
+                if (!hasExpired || failure.mayHaveHappened() || !mayRestart.test(bound)) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /** Reports an interrupt during a request in the same way as one during the wait for other clients. */
@@ -57,6 +108,9 @@ final class Requests {
         if (failure.getCause() instanceof InterruptedException interrupt) {
             Thread.interrupted();
             throw interrupt;
+        }
+        if (failure.code() == ErrorCode.CONNECTION_LOSS && Thread.interrupted()) {
+            throw new InterruptedException("Interrupted while waiting for a connection");
         }
     }
 
@@ -103,13 +157,38 @@ final class Requests {
         }
     }
 
+    /** Returns the {@link Client#direct} view through which to send the requests. */
+    Client client() {
+        return client;
+    }
+
     Deadline deadline() {
         return deadline;
     }
 
     /** Returns a fresh limit for one request. */
     RetryLimit retryLimit() {
-        return new RetryLimit(this::isWaitingForSession);
+        return isLongLived
+                ? new RetryLimit(() -> false, this::awaitConnection)
+                : new RetryLimit(this::isWaitingForSession);
+    }
+
+    /** Waits until the client is connected, its session has ended, or the thread is interrupted. An outage thus costs one attempt. */
+    private void awaitConnection() {
+        Deadline limit = new Deadline(client.environment(), Duration.ofNanos(responseNanos()));
+        try (ChangeSignal signal = new ChangeSignal(client, limit)) {
+            while (client.state() == SessionState.CONNECTING) {
+                if (!signal.await()) {
+                    throw new Deadline.ExceededException();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private long responseNanos() {
+        return Math.max(0, deadline.remainingNanos()) + RESPONSE_NANOS;
     }
 
     private boolean isWaitingForSession() {
@@ -125,14 +204,19 @@ final class Requests {
     /** Waits for one response. After a timeout or an interrupt the request may still be executed. */
     <T> T await(CompletableFuture<T> response) {
         try {
-            if (!client.environment().await(response, Math.max(0, deadline.remainingNanos()) + RESPONSE_NANOS)) {
+            if (!client.environment().await(response, responseNanos())) {
                 throw new Deadline.ExceededException();
             }
         } catch (InterruptedException interrupted) {
             // Client.await reports the interrupt.
             Thread.currentThread().interrupt();
         }
-        return Client.await(response);
+        try {
+            return Client.await(response);
+        } catch (ClientException failure) {
+            hasSeenExpiry |= failure.code() == ErrorCode.SESSION_EXPIRED;
+            throw failure;
+        }
     }
 
     /** Sends an idempotent request and retries it after connection losses, and in the next session of a long-lived client. */
@@ -174,8 +258,6 @@ final class Requests {
         String unique = prefix + client.environment().randomUuid() + "-";
         List<Change> creates = sequentialCreates(parent, unique, suffixes, data);
         RetryLimit limit = retryLimit();
-        // Whether this call may have created znodes that it has not returned.
-        boolean mayExist = false;
         try {
             while (true) {
                 try {
@@ -193,8 +275,8 @@ final class Requests {
                     limit.check(failure);
                 }
                 List<String> created = mayExist ? find(parent, unique) : List.of();
-                mayExist = false;
-                if (!created.isEmpty()) {
+                mayExist = !created.isEmpty();
+                if (mayExist) {
                     return created;
                 }
             }

@@ -12,13 +12,20 @@ final class RetryLimit {
     static final int ATTEMPTS_MAX = 5;
 
     private final BooleanSupplier exempt;
+    private final Runnable pause;
     private int attempts;
 
     /**
      * @param exempt returns true while connection losses must not count toward the limit
      */
     RetryLimit(BooleanSupplier exempt) {
+        this(exempt, () -> {});
+    }
+
+    /** @param pause runs before each retry, and may block */
+    RetryLimit(BooleanSupplier exempt, Runnable pause) {
         this.exempt = exempt;
+        this.pause = pause;
     }
 
     /**
@@ -39,7 +46,8 @@ final class RetryLimit {
             return false;
         }
         if (exempt.getAsBoolean() || ++attempts < ATTEMPTS_MAX) {
-            return true;
+            pause.run();
+            return !Thread.currentThread().isInterrupted();
         }
         failure.addSuppressed(new IllegalStateException("Gave up after " + ATTEMPTS_MAX + " attempts. If the servers"
                 + " are reachable, check whether the request exceeds their jute.maxbuffer (1 MB by default)."));

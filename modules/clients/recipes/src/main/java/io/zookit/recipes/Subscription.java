@@ -126,8 +126,10 @@ final class Subscription<T> implements AutoCloseable {
 
     private void read() {
         stale = true;
-        // Only the first read waits for a connection, because its caller needs a timeout.
-        if (stopped || reading || (firstValue.isDone() && client.state() == SessionState.CONNECTING)) {
+        // A reconnect starts the read. Only the first read of a client with one session is queued, so that it can time
+        // out.
+        boolean waits = firstValue.isDone() || client.isLongLived();
+        if (stopped || reading || (waits && client.state() == SessionState.CONNECTING)) {
             return;
         }
         reading = true;

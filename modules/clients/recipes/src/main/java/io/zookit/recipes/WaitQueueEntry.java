@@ -30,14 +30,10 @@ final class WaitQueueEntry implements AutoCloseable {
         this.token = token;
     }
 
-    /** Appends an entry through a {@link Client#direct} view of one {@link Client#session}. The other parameters are those of {@link Requests#createOnce}. */
+    /** Appends an entry through requests that are bound to one session. The other parameters are those of {@link Requests#createOnce}. */
     static WaitQueueEntry append(
-            Client client,
-            Requests requests,
-            String parent,
-            String prefix,
-            List<String> suffixes,
-            byte @Nullable [] data) {
+            Requests requests, String parent, String prefix, List<String> suffixes, byte @Nullable [] data) {
+        Client client = requests.client();
         List<String> paths = requests.createOnce(parent, prefix, suffixes, data);
         try {
             if (paths.stream().anyMatch(SequentialNames::hasOverflowed)) {

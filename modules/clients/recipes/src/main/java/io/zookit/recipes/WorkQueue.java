@@ -72,19 +72,25 @@ public final class WorkQueue {
      *     its existing children, for example because the queue was copied without its counter
      */
     public void put(byte @Nullable [] data) {
+        Requests.of(client).withAcl(acl).inSession(requests -> {
+            put(requests, data);
+            return true;
+        });
+    }
+
+    private void put(Requests requests, byte @Nullable [] data) {
         // After a lost response, the marker shows whether the item was stored. The item's znode cannot show that,
         // because a consumer may already have completed and deleted it.
         String marker = ZnodePath.child(path, "put-" + client.environment().randomUuid());
-        Client session = client.session();
         boolean markerMayExist = true;
         try {
-            store(session, marker, data);
+            store(requests, marker, data);
         } catch (ClientException failure) {
             markerMayExist = failure.mayHaveHappened();
             throw failure;
         } finally {
             if (markerMayExist) {
-                Cleanup.delete(session, List.of(marker));
+                Cleanup.delete(requests.client(), List.of(marker));
             }
         }
     }
@@ -96,13 +102,12 @@ public final class WorkQueue {
                 new Change.Create(ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, childAcl, 0));
     }
 
-    private void store(Client session, String marker, byte @Nullable [] data) {
-        Requests requests = Requests.of(session).withAcl(acl);
+    private void store(Requests requests, String marker, byte @Nullable [] data) {
         List<Change> creates = createOperations(marker, data, requests);
         WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {
-                requests.await(session.multi(creates));
+                requests.await(requests.client().multi(creates));
                 return;
             } catch (ClientException failure) {
                 if (isAt(failure, ErrorCode.NODE_EXISTS, marker)) {
@@ -132,11 +137,8 @@ public final class WorkQueue {
      *     no older item was claimed
      */
     public Optional<Item> take(Duration patience) throws InterruptedException {
-        Client session = client.session();
-        Requests requests = Requests.waiting(session, patience).withAcl(acl);
-        try (ChangeSignal signal = new ChangeSignal(session, requests.deadline());
-                QueueWatch watch = new QueueWatch(session, path, signal)) {
-            return new Take(session, signal, watch, requests).run();
+        try {
+            return Requests.waiting(client, patience).withAcl(acl).inSession(this::takeInSession);
         } catch (ClientException failure) {
             Requests.throwIfInterrupt(failure);
             throw failure;
@@ -145,7 +147,15 @@ public final class WorkQueue {
         }
     }
 
-    /** One call of {@link #take}: decides how long to wait between the attempts. */
+    private Optional<Item> takeInSession(Requests requests) throws InterruptedException {
+        Client session = requests.client();
+        try (ChangeSignal signal = new ChangeSignal(session, requests.deadline());
+                QueueWatch watch = new QueueWatch(session, path, signal)) {
+            return new Take(session, signal, watch, requests).run();
+        }
+    }
+
+    /** One call of {@link #take} in one session: decides how long to wait between the attempts. */
     private final class Take {
         private final Client session;
         private final ChangeSignal signal;
@@ -265,7 +275,7 @@ public final class WorkQueue {
 
     /** An item that this client has claimed. One thread at a time may call {@link #done}; any thread may call {@link #close}. */
     public static final class Item implements AutoCloseable {
-        private final Client client;
+        private final Requests requests;
         private final Claim claim;
         private final byte @Nullable [] data;
         private final long token;
@@ -274,8 +284,8 @@ public final class WorkQueue {
         /** The failure of an earlier call of {@link #done} whose outcome is unknown. */
         private @Nullable ClientException unresolved;
 
-        Item(Client client, Claim claim, byte @Nullable [] data, long token) {
-            this.client = client;
+        Item(Requests requests, Claim claim, byte @Nullable [] data, long token) {
+            this.requests = requests;
             this.claim = claim;
             this.data = data;
             this.token = token;
@@ -299,7 +309,6 @@ public final class WorkQueue {
          *     may still determine the outcome
          */
         public boolean done() {
-            Requests requests = Requests.of(client);
             RetryLimit limit = requests.retryLimit();
             while (unresolved != null || !ended.get()) {
                 boolean deleted;

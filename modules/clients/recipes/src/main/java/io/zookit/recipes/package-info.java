@@ -1,6 +1,5 @@
 /**
  * Coordination recipes. Locks, leadership and memberships belong to the client's session and are released when it ends.
- * With a long-lived client, elections, memberships, subscriptions and caches continue in the next session.
  * All recipes continue after a connection loss, and a blocking call fails after five attempts at the same request.
  * Recipes do not wait for the client's callback thread, so callbacks may block and may call them.
  *
@@ -8,8 +7,15 @@
  * lost race with another client does not count as an attempt. Releases and the reads for listeners are retried in the
  * background until the session ends, at intervals that grow to 30 seconds. A release that a server rejects is logged.
  *
- * <p>If the client has never been connected, calls that join or wait for something keep waiting until their timeout, if
- * they have one. Other calls fail after five session timeouts.
+ * <p>With a long-lived client, elections, memberships, subscriptions and caches continue in the next session. Every call waits for the servers,
+ * until its timeout if it has one, and an outage of any length counts as one attempt. After an expiry the call continues in the next session,
+ * unless it needs a barrier entry or a claim of the expired one, or the outcome of its write is unknown.
+ *
+ * <p>If another client has never been connected, calls that join or wait for something keep waiting until their timeout, if they have one. Its
+ * other calls fail after five session timeouts.
+ *
+ * <p>An interrupt ends every call. A method that does not declare {@code InterruptedException} throws a {@code ClientException} with
+ * {@code CONNECTION_LOSS}, and leaves the thread's interrupt status set.
  *
  * <p>Unless the caller passes an ACL, a new znode copies its parent's, which costs one more request. Participants get
  * the further permissions that the recipe needs: DELETE on a parent, DELETE and WRITE on a barrier or a counter, and

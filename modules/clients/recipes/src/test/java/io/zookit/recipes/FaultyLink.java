@@ -9,6 +9,7 @@ import io.zookit.model.OpCode;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -49,6 +50,7 @@ final class FaultyLink implements AutoCloseable {
     // All guarded by this.
     private boolean passes = true;
     private boolean frozen;
+    private boolean reportsExpiry;
     private @Nullable OpCode operation;
     private Fault fault = Fault.LOSES;
     /** The xid of the affected request, or 0. */
@@ -176,6 +178,13 @@ final class FaultyLink implements AutoCloseable {
         }
     }
 
+    /** Lets the client reconnect, and reports an expiry although the server keeps the session. Returns that session's connect response. */
+    synchronized byte[] healWithFalseExpiry() {
+        reportsExpiry = true;
+        passes = true;
+        return greeting;
+    }
+
     /** Lets the client reconnect, and waits until its pending work is complete. */
     void heal() {
         synchronized (this) {
@@ -208,7 +217,13 @@ final class FaultyLink implements AutoCloseable {
             from.close();
             return;
         }
-        Socket to = new Socket(InetAddress.getLoopbackAddress(), target);
+        Socket to;
+        try {
+            to = new Socket(InetAddress.getLoopbackAddress(), target);
+        } catch (ConnectException _) {
+            from.close();
+            return;
+        }
         from.setTcpNoDelay(true);
         to.setTcpNoDelay(true);
         sockets.add(from);
@@ -229,7 +244,14 @@ final class FaultyLink implements AutoCloseable {
             // The connect request and response have no header.
             byte[] first = in.readNBytes(in.readInt());
             synchronized (this) {
-                greeting = from.getPort() == target ? first : greeting;
+                if (from.getPort() == target) {
+                    greeting = first;
+                    if (reportsExpiry) {
+                        reportsExpiry = false;
+                        // The granted timeout.
+                        ByteBuffer.wrap(first).putInt(Integer.BYTES, 0);
+                    }
+                }
             }
             if (oldServer) {
                 ByteBuffer.wrap(first).putInt(0);

@@ -1,6 +1,8 @@
 package io.zookit.recipes;
 
 import static io.zookit.localserver.LocalServer.await;
+import static io.zookit.recipes.WaitingTest.awaitWatch;
+import static io.zookit.recipes.WaitingTest.inBackground;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +23,7 @@ import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -128,23 +133,111 @@ class LongLivedClientTest {
     }
 
     @Test
-    void aLockIsNeverAcquiredAgain() throws Exception {
+    void aLockIsLostAndItsWaiterContinues() throws Exception {
         Lock held = Lock.exclusive(client, "/lock");
-        FutureTask<Lock> waiter = new FutureTask<>(() -> Lock.exclusive(client, "/lock"));
-        new Thread(waiter).start();
+        FutureTask<Lock> waiter = inBackground(() -> Lock.exclusive(client, "/lock"));
         await("the waiter", () -> zk.children("/lock").size() == 6);
         expire();
         assertFalse(held.isCertain());
-        Throwable failure = assertThrows(ExecutionException.class, waiter::get).getCause();
-        assertEquals(
-                ErrorCode.SESSION_EXPIRED,
-                assertInstanceOf(ClientException.class, failure).code());
-        try (Lock next = Lock.exclusive(client, "/lock", Duration.ZERO).orElseThrow()) {
+        try (Lock next = waiter.get()) {
             held.close();
             assertFalse(held.isCertain());
-            assertTrue(next.token() > held.token());
+            assertTrue(next.isCertain() && next.token() > held.token());
             assertEquals(Optional.empty(), Lock.exclusive(other, "/lock", Duration.ZERO));
         }
+    }
+
+    private static ClientException failureOf(FutureTask<?> call) {
+        return assertInstanceOf(
+                ClientException.class,
+                assertThrows(ExecutionException.class, call::get).getCause());
+    }
+
+    @Test
+    void aWaitThroughAViewEndsWithItsSession() throws Exception {
+        Lock.exclusive(other, "/lock");
+        Client session = client.session();
+        FutureTask<Lock> waiter = inBackground(() -> Lock.exclusive(session, "/lock"));
+        await("the waiter", () -> zk.children("/lock").size() == 6);
+        expire();
+        assertEquals(ErrorCode.SESSION_EXPIRED, failureOf(waiter).code());
+        assertFails(
+                ErrorCode.SESSION_EXPIRED,
+                () -> Configuration.publish(
+                        client, "/", _ -> session.blocking().get("/").bytes()));
+    }
+
+    @Test
+    void aWaitingConsumerContinues() throws Exception {
+        FutureTask<WorkQueue.Item> consumer = inBackground(() -> new WorkQueue(client, "/queue").take());
+        awaitWatch(client, "/queue", consumer);
+        expire();
+        new WorkQueue(other, "/queue").put(new byte[] {1});
+        assertTrue(consumer.get().done());
+    }
+
+    /** Runs a call whose session expires after the server has executed a request, and before the response arrives. */
+    private <T> FutureTask<T> expireAt(OpCode request, Callable<T> call) throws Exception {
+        link.loseTheAnswerTo(request);
+        FutureTask<T> task = inBackground(call);
+        await("the lost response", link::isCut);
+        reconnectWithoutSession();
+        return task;
+    }
+
+    @Test
+    void aWriteWithAnUnknownOutcomeIsRepeatedOnlyIfThatIsHarmless() throws Exception {
+        zk.create("/value", new byte[] {0}, CreateMode.PERSISTENT);
+        zk.create("/queue", null, CreateMode.PERSISTENT);
+        assertTrue(failureOf(
+                        expireAt(OpCode.MULTI, Executors.callable(() -> new WorkQueue(client, "/queue").put(null))))
+                .mayHaveHappened());
+        assertEquals(1, zk.children("/queue").size());
+        assertTrue(failureOf(expireAt(
+                        OpCode.SET_DATA,
+                        () -> Configuration.publish(client, "/value", old -> new byte[] {(byte) (old[0] + 1)})))
+                .mayHaveHappened());
+        assertArrayEquals(new byte[] {1}, zk.get("/value").bytes());
+        assertEquals(
+                3,
+                expireAt(OpCode.SET_DATA, () -> Numbers.next(client, "/value")).get());
+        assertTrue(expireAt(OpCode.MULTI, () -> Lock.exclusive(client, "/value"))
+                .get()
+                .isCertain());
+    }
+
+    @Test
+    void aBarrierIsNeverEnteredTwice() throws Exception {
+        FutureTask<Barrier> uncertain = expireAt(OpCode.MULTI, () -> Barrier.enter(client, "/first", 2));
+        assertEquals(ErrorCode.SESSION_EXPIRED, failureOf(uncertain).code());
+        FutureTask<Barrier> entered = inBackground(() -> Barrier.enter(client, "/second", 2));
+        awaitWatch(client, "/second", entered);
+        expire();
+        assertEquals(ErrorCode.SESSION_EXPIRED, failureOf(entered).code());
+    }
+
+    /** After an outage of all servers, they keep a session that the client has given up for one more timeout. */
+    @Test
+    void aMemberIsNotRefusedBecauseOfItsOwnEarlierSession() throws Exception {
+        zk.create("/group", null, CreateMode.PERSISTENT);
+        link.loseTheAnswerTo(OpCode.CREATE);
+        FutureTask<Optional<Group.Member>> joining = inBackground(() -> Group.join(client, "/group", "name", "text"));
+        await("the lost response", link::isCut);
+        byte[] earlier = link.healWithFalseExpiry();
+        assertTrue(joining.get().isPresent());
+        assertNotEquals(client.sessionId(), zk.get("/group/name").stat().ephemeralOwner());
+        SubtreeCache cache = SubtreeCache.follow(other, "/group", _ -> {}, seen::add);
+        SessionKiller.bring(server.port(), earlier);
+        await(
+                "the new znode",
+                () -> cache.get("/group/name")
+                        .filter(member -> member.stat().ephemeralOwner() == client.sessionId())
+                        .isPresent());
+    }
+
+    @Test
+    void anOversizedRequestStillFails() {
+        assertFails(ErrorCode.CONNECTION_LOSS, () -> new WorkQueue(client, "/queue").put(new byte[1_100_000]));
     }
 
     @Test
