@@ -2,6 +2,8 @@ package io.zookit.shell;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,10 +45,25 @@ final class InteractiveLoop {
                 .completer(new WordCompleter(shell))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .variable(LineReader.HISTORY_IGNORE, HISTORY_EXCLUSION);
-        if (shell.settings().history() != null) {
-            builder.variable(LineReader.HISTORY_FILE, shell.settings().history());
+        Path history = shell.settings().history();
+        if (history != null && isUsable(history)) {
+            builder.variable(LineReader.HISTORY_FILE, history);
         }
         this.reader = builder.build();
+    }
+
+    /** The history contains the data of {@code create} and {@code set}, so it is saved only in a private file. */
+    private boolean isUsable(Path history) {
+        try {
+            PrivateFiles.prepare(history);
+            return true;
+        } catch (IOException failure) {
+            // Many containers have no writable home directory, which needs no message.
+            if (Files.exists(history)) {
+                shell.err().println("The history is not saved in " + history + ": " + failure.getMessage());
+            }
+            return false;
+        }
     }
 
     /** Reads and executes lines until the input ends, and returns the exit code of the last one. */

@@ -55,13 +55,15 @@ final class TextFormats {
         }
     }
 
-    /** Writes raw bytes to a file, or to standard output for {@code -}. */
+    /** Writes raw bytes to a {@linkplain PrivateFiles private} file, or to standard output for {@code -}. */
     static void write(byte[] bytes, String target, PrintStream out) {
         try {
             if (target.equals(STANDARD)) {
                 out.write(bytes);
             } else {
-                Files.write(Path.of(target), bytes);
+                Path file = Path.of(target);
+                PrivateFiles.prepare(file);
+                Files.write(file, bytes);
             }
         } catch (IOException | InvalidPathException failure) {
             throw CommandException.failed("Cannot write " + target + ": " + failure);
