@@ -27,11 +27,16 @@ final class DiskVolume extends Volume {
     /** The largest write of zeros. Its system call overhead is negligible, and it takes about as long as an fsync. */
     static final int ZERO_CHUNK_BYTES = 256 * 1024;
 
+    /** Less padding than this is written like data. */
+    private static final int HOLE_BYTES_MIN = 16 * 1024;
+
     private final DiskFile file;
     private Path path;
     private long knownLength;
     /** While set, reads beyond the second page are redirected to that page; see {@link #snapshotValues}. */
     private boolean repeatsSecondPage;
+
+    private boolean skipsPadding;
 
     private ByteBuffer tableNode = ByteBuffer.allocate(0);
     private ByteBuffer zeros = ByteBuffer.allocate(0);
@@ -76,7 +81,7 @@ final class DiskVolume extends Volume {
 
     @Override
     public void ensureAvailable(long offset) {
-        // Writes extend the file, so there is nothing to reserve. Sparse files are never created.
+        // Writes extend the file, so there is nothing to reserve.
     }
 
     @Override
@@ -105,7 +110,21 @@ final class DiskVolume extends Volume {
 
     @Override
     public void putData(long offset, byte[] source, int sourceOffset, int length) {
-        putData(offset, ByteBuffer.wrap(source, sourceOffset, length));
+        int used = length;
+        while (skipsPadding && used > 0 && source[sourceOffset + used - 1] == 0) {
+            used--;
+        }
+        if (length - used >= HOLE_BYTES_MIN && offset + used >= length()) {
+            putData(offset, ByteBuffer.wrap(source, sourceOffset, used));
+            putByte(offset + length - 1, (byte) 0);
+        } else {
+            putData(offset, ByteBuffer.wrap(source, sourceOffset, length));
+        }
+    }
+
+    /** Leaves a hole in place of the zeros that fill the next pages of a table, so that a small table needs little disk space. */
+    void skipPadding() {
+        skipsPadding = true;
     }
 
     @Override

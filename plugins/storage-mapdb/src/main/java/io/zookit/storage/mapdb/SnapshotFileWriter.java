@@ -306,6 +306,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);
         endBlock(SnapshotLayout.FOOTER);
         background.await();
+        // Each restart adds a snapshot, which for a small tree would be far larger than ZooKeeper's.
+        volume.skipPadding();
         try {
             // Writes the remaining data and the table header, then syncs.
             useTable().create();

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFile;
 import io.zookit.disk.internal.ZxidFiles;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
@@ -20,6 +22,9 @@ import io.zookit.tck.SimulatedDiskFixture;
 import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageFixture;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,6 +114,42 @@ final class TableSnapshotTest extends SnapshotStoreContract {
                 assertEquals(blocks, sink.blocks());
             }
         }
+    }
+
+    @Test
+    void thePaddingOfTheLastPageIsNotWritten() {
+        long[] written = {0};
+        DiskCalls counting = proxy(DiskCalls.class, (self, method, arguments) -> {
+            Object result = method.invoke(disk, arguments);
+            return result instanceof DiskFile file ? countingWrites(file, written) : result;
+        });
+        List<ByteBuffer> blocks = List.of(ByteBuffer.wrap(noise(500)));
+        write(new SnapshotFiles(counting, directory, () -> 0, Thread::new), blocks);
+
+        assertTrue(written[0] < 1_000, written[0] + " bytes");
+        assertEquals(SnapshotLayout.PAGE_BYTES, disk.content(Storages.snapshotFile(5)).length);
+        assertEquals(blocks, read(true));
+    }
+
+    private static DiskFile countingWrites(DiskFile file, long[] bytes) {
+        return proxy(DiskFile.class, (self, method, arguments) -> {
+            if (method.getName().equals("write")) {
+                bytes[0] += ((ByteBuffer) arguments[0]).remaining();
+            }
+            return method.invoke(file, arguments);
+        });
+    }
+
+    /** Passes on the exceptions of the delegate unchanged. */
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                    try {
+                        return handler.invoke(self, method, arguments);
+                    } catch (InvocationTargetException failure) {
+                        throw failure.getCause();
+                    }
+                }));
     }
 
     @Test
