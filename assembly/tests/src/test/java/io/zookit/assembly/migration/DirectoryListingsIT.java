@@ -27,7 +27,7 @@ class DirectoryListingsIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"files, version-2, 5", "mapdb, version-2, 7"})
+    @CsvSource({"files, version-2, 6", "mapdb, version-2, 8"})
     void theStartupAndTheToolsListTheFolderOnlyAFewTimes(String storage, String folder, int ofStartup)
             throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");

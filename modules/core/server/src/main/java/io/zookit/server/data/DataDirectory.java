@@ -307,6 +307,23 @@ public final class DataDirectory {
         }
     }
 
+    /** Applies {@link DataFileModes} to the directories, and logs what it cannot change. */
+    public void restrictAccess() {
+        if (StorageSelection.format(config).getFirst().equals(StoredData.MEMORY)) {
+            return;
+        }
+        DataFileModes modes = new DataFileModes();
+        modes.restrict(
+                roots(),
+                () -> StorageOwnership.isStandard(storage())
+                        ? List.of()
+                        : StorageOwnership.read(config).paths(storage()));
+        if (modes.changed() > 0) {
+            LOG.info("Removed the access of other users from {} of the data files and folders", modes.changed());
+        }
+        modes.warning().ifPresent(warning -> LOG.warn("{}", warning));
+    }
+
     /** Updates the {@link RollbackMarker}, and logs a failure. */
     public void updateRollbackMarker() {
         try {
