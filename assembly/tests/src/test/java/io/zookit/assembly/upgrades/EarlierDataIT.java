@@ -123,7 +123,8 @@ class EarlierDataIT {
     }
 
     private void assertRecoversFrom(String snapshot) throws Exception {
-        try (Member server = Member.standalone(Distribution.built(), directory, TTL)) {
+        // A new snapshot would take the place of those from the archive.
+        try (Member server = Member.standalone(Distribution.built(), directory, TTL, "snapshot.afterRestart=false")) {
             assertTrue(
                     server.process().text().contains("(snapshot " + snapshot + ","),
                     server.process().text());

@@ -429,6 +429,11 @@ public final class DataRepair implements AutoCloseable {
         }
     }
 
+    /** Returns whether the data has ever been that of an ensemble member. */
+    public boolean holdsMemberData() {
+        return storage.values().record().wasMember();
+    }
+
     /**
      * Declares that the server is standalone. If its data was once a member's, the run is then recorded before its first
      * transaction, and a fork marker before its first client write, so that no leader discards that write. Call before the server accepts clients.

@@ -105,6 +105,7 @@ import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.pipeline.thread.StateThread;
 import io.zookit.snapshotting.DigestComparison;
 import io.zookit.snapshotting.Recovery;
+import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
@@ -276,6 +277,9 @@ public final class Node implements AutoCloseable {
         SnapshotAt loaded = new SnapshotAt(
                 snapshotZxid,
                 Math.min(parts.storage().snapshots().completedMillis(snapshotZxid), recovered.firstReplayedMillis()));
+        SnapshotPolicy policy = ensemble == null && parts.repair().holdsMemberData()
+                ? options.snapshots().forMemberDataRunningStandalone()
+                : options.snapshots();
         snapshots = new Snapshots(
                 server,
                 diskSpace,
@@ -291,7 +295,7 @@ public final class Node implements AutoCloseable {
                 new SnapshotStatistics(server, loaded),
                 parts.workers(),
                 parts.random(),
-                new SnapshotOptions(options.snapshots(), options.retention(), options.digest()));
+                new SnapshotOptions(policy, options.retention(), options.digest()));
         snapshots.recoveredBlocks(recovered.fromBlocks());
         heap = new HeapMonitor(limits.sizes().heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
         RequestLimits requestLimits = limits.requests(heap::watchBytesMax, violations);

@@ -52,6 +52,7 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
+import io.zookit.snapshotting.SnapshotPolicy.RestartRule;
 import io.zookit.spi.consensus.ForwardedRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class MemberFixture {
             1_000,
             0,
             0,
-            SnapshotPolicy.ofZooKeeper(100, true),
+            SnapshotPolicy.byTransactions(100).with(RestartRule.SNAPSHOT_AT_ONCE),
             RetentionPolicy.KEEP_ALL,
             0,
             true,

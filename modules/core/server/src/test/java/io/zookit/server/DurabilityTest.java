@@ -196,7 +196,8 @@ class DurabilityTest {
 
     private void writeUntilASnapshot(String name) throws IOException {
         int snapshots = Files.exists(directory.resolve("version-2")) ? (int) countFiles("snapshot\\.(?!0{16})") : 0;
-        try (TestServer server = start("snapCount", "100");
+        // The snapshot after a restart would have none of these writes.
+        try (TestServer server = start("snapCount", "100", "snapshot.afterRestart", "false");
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 400; i++) {
                 client.create("/" + name + i, "x", 0);

@@ -6,11 +6,16 @@ import io.zookit.config.Config;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.Staleness;
+import io.zookit.snapshotting.SnapshotPolicy;
+import io.zookit.snapshotting.SnapshotPolicy.Pacing;
+import io.zookit.snapshotting.SnapshotPolicy.RestartRule;
 import io.zookit.spi.MemoryBudget;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PipelineSettingsTest {
     private static Config config(Object... settings) {
@@ -41,6 +46,21 @@ class PipelineSettingsTest {
         assertEquals(8_192, ringSize(1_024, "globalOutstandingLimit", 5_000));
         assertEquals(2_048, ringSize(128, "globalOutstandingLimit", 1_000_000));
         assertEquals(16_384, ringSize(1_024, "globalOutstandingLimit", Integer.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mapdb,           true,  BY_GROWTH,       SNAPSHOT_WHEN_SERVING",
+        "encrypted+mapdb, true,  BY_GROWTH,       SNAPSHOT_WHEN_SERVING",
+        "mapdb,           false, BY_GROWTH,       NONE",
+        "files,           true,  BY_TRANSACTIONS, SNAPSHOT_AT_ONCE",
+        "files,           false, BY_TRANSACTIONS, NONE",
+        "journal,         true,  BY_GROWTH,       BOUND_LOG_FILES"
+    })
+    void theStorageSelectsTheSnapshotPolicy(String storage, boolean afterRestart, Pacing pacing, RestartRule rule) {
+        assertEquals(
+                new SnapshotPolicy(pacing, 100_000, 4L << 30, rule),
+                PipelineSettings.snapshots(config("plugin.storage", storage, "snapshot.afterRestart", afterRestart)));
     }
 
     @Test

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the log replay after a crash to the time that loading the snapshot takes, or five seconds if that is longer.
- * Both times are halved for a snapshot in blocks. {@link SnapshotPolicy#isReplayTooLong} exempts a log of few transactions.
+ * Both times are halved for a snapshot in blocks. {@link SnapshotPolicy#logState} exempts a log of few transactions.
  * Recovery from a crash replays everything logged since the start of the last completed snapshot, so the budget has two
  * parts: a snapshot is due when at most 70% of the budget is used, and the snapshot must be complete before the other
  * 30% is used.

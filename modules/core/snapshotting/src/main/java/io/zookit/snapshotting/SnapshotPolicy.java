@@ -1,27 +1,21 @@
 package io.zookit.snapshotting;
 
+import io.zookit.spi.storage.TransactionLog;
+import java.util.concurrent.TimeUnit;
+
 /**
- * Determines when a snapshot is due. Writing a snapshot is worthwhile only when the transaction log has grown larger
- * than the data. If {@code outgrowsData} is set, a snapshot is therefore postponed until the log is twice the size of
- * the data, or until its replay would exceed the {@link ReplayBudget}.
+ * Determines when the transaction log or a restart calls for a snapshot.
  *
  * @param transactions the number of transactions between snapshots. The actual threshold is chosen at random between
  *     half of this value and the full value, so that ensemble members do not all write a snapshot at once.
- * @param logBytes the minimum number of bytes logged since the last snapshot
- * @param outgrowsData whether the log must also reach twice the size of the data, or {@link #LOG_BYTES_MAX}
  * @param logBytesLimit the number of logged bytes at which a snapshot is due regardless of the other conditions
- * @param afterReplay whether a snapshot is also due after the log was replayed or truncated
- * @param boundsLogFiles whether snapshots keep the log files that a restart needs within {@link io.zookit.spi.storage.TransactionLog#RESTART_FILES_MAX}
  */
-public record SnapshotPolicy(
-        int transactions,
-        long logBytes,
-        boolean outgrowsData,
-        long logBytesLimit,
-        boolean afterReplay,
-        boolean boundsLogFiles) {
+public record SnapshotPolicy(Pacing pacing, int transactions, long logBytesLimit, RestartRule restartRule) {
     /** The log size at which the log is considered to have outgrown data of any size. */
     public static final long LOG_BYTES_MAX = 4L << 30;
+
+    /** The longest time for which a snapshot is postponed, because backup jobs may copy only the newest one. */
+    public static final long POSTPONE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
 
     /** The ratio of log size to data size at which the log has outgrown the data. */
     private static final int GROWTH = 2;
@@ -36,81 +30,115 @@ public record SnapshotPolicy(
     private static final double DELAY_SHARE_MAX = 0.25;
 
     private static final long LOG_BYTES_MIN = 256L << 20;
-    private static final long OBSOLETE_BYTES_MIN = 1L << 20;
 
-    /**
-     * Returns the policy of Apache ZooKeeper. A restart begins a new log file, and scripts that keep or copy only the newest
-     * files rely on a snapshot for each one.
-     */
-    public static SnapshotPolicy ofZooKeeper(int transactions, boolean afterReplay) {
-        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE, afterReplay, afterReplay);
+    /** What happens when the number of transactions has reached its threshold. */
+    public enum Pacing {
+        /** The snapshot is due, as an operator who sets {@code snapCount} expects. */
+        BY_TRANSACTIONS,
+
+        /** The snapshot is postponed until it is worthwhile: the log has outgrown the data, or exceeds the {@link ReplayBudget}. */
+        BY_GROWTH
     }
 
-    /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */
+    /** What snapshots do for jobs that keep or copy only the newest files. A truncation of the log counts as a replay. */
+    public enum RestartRule {
+        /** Nothing. */
+        NONE,
+
+        /** They keep the log files that a restart needs within {@link TransactionLog#RESTART_FILES_MAX}. */
+        BOUND_LOG_FILES,
+
+        /** They keep that bound, and one follows each replay at once, as in Apache ZooKeeper. */
+        SNAPSHOT_AT_ONCE,
+
+        /** They keep that bound, and one follows each replay when the server serves. It is repeated if it is interrupted. */
+        SNAPSHOT_WHEN_SERVING
+    }
+
+    /** The state of the log since the last snapshot. */
+    public enum LogState {
+        /** It needs no snapshot. */
+        SHORT,
+
+        /** It has enough transactions for a snapshot, which may wait for {@link #POSTPONE_MILLIS_MAX}. */
+        POSTPONED,
+
+        /** Its replay would exceed the {@link ReplayBudget}. */
+        SLOW_TO_REPLAY,
+
+        /** A snapshot is due. */
+        DUE
+    }
+
+    /** Returns a policy with {@link Pacing#BY_TRANSACTIONS}, no limit on the log size, and {@link RestartRule#NONE}. */
     public static SnapshotPolicy byTransactions(int transactions) {
-        return ofZooKeeper(transactions, false);
+        return new SnapshotPolicy(Pacing.BY_TRANSACTIONS, transactions, Long.MAX_VALUE, RestartRule.NONE);
     }
 
-    /** Returns a policy that also requires the log to reach a minimum size and to outgrow the data. */
+    /** Like {@link #byTransactions}, with {@link Pacing#BY_GROWTH}. */
     public static SnapshotPolicy byGrowth(int transactions) {
-        return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true, Long.MAX_VALUE, false, false);
+        return new SnapshotPolicy(Pacing.BY_GROWTH, transactions, Long.MAX_VALUE, RestartRule.NONE);
     }
 
     /** Returns a copy of this policy with a limit on the log size between snapshots; 0 or less means no limit. */
     public SnapshotPolicy withLogLimit(long bytes) {
-        return new SnapshotPolicy(
-                transactions, logBytes, outgrowsData, bytes > 0 ? bytes : Long.MAX_VALUE, afterReplay, boundsLogFiles);
+        return new SnapshotPolicy(pacing, transactions, bytes > 0 ? bytes : Long.MAX_VALUE, restartRule);
     }
 
-    /** Returns a copy of this policy with another value of {@link #boundsLogFiles}. */
-    public SnapshotPolicy withBoundedLogFiles(boolean bounded) {
-        return new SnapshotPolicy(transactions, logBytes, outgrowsData, logBytesLimit, afterReplay, bounded);
+    public SnapshotPolicy with(RestartRule rule) {
+        return new SnapshotPolicy(pacing, transactions, logBytesLimit, rule);
     }
 
     /**
-     * Returns whether a snapshot is due.
+     * Returns the policy for a standalone server on the data of an ensemble member. That log may end with uncommitted proposals, which
+     * the member could not drop again if a snapshot contained them.
+     */
+    public SnapshotPolicy forMemberDataRunningStandalone() {
+        return restartRule == RestartRule.SNAPSHOT_WHEN_SERVING ? with(RestartRule.BOUND_LOG_FILES) : this;
+    }
+
+    public boolean boundsLogFiles() {
+        return restartRule != RestartRule.NONE;
+    }
+
+    /**
+     * Classifies the log since the last snapshot.
      *
      * @param transactionsWanted the randomly chosen transaction threshold
-     * @param transactionsLogged the number of transactions logged since the last snapshot
-     * @param bytesLogged the number of bytes logged since the last snapshot
      * @param dataBytes the estimated size of a snapshot
+     * @param usedShare the share of the {@link ReplayBudget} that the replay of this log needs
      */
-    public boolean isDue(int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes) {
+    public LogState logState(
+            int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes, double usedShare) {
+        double wantedShare = (double) transactionsWanted / transactions;
         // The limit is scaled like the transaction threshold, so that members reach it at different times.
-        if (bytesLogged >= logBytesLimit * ((double) transactionsWanted / transactions)) {
-            return true;
+        if (bytesLogged >= logBytesLimit * wantedShare) {
+            return LogState.DUE;
         }
-        return transactionsLogged >= transactionsWanted
-                && bytesLogged >= logBytes
-                && (!outgrowsData || hasOutgrown(bytesLogged, dataBytes));
+        boolean hasEnough = transactionsLogged >= transactionsWanted;
+        return switch (pacing) {
+            case BY_TRANSACTIONS -> hasEnough ? LogState.DUE : LogState.SHORT;
+            case BY_GROWTH -> {
+                if (hasEnough && bytesLogged >= LOG_BYTES_MIN && hasOutgrown(bytesLogged, dataBytes)) {
+                    yield LogState.DUE;
+                } else if (isSlowToReplay(2 * wantedShare - 1, transactionsLogged, bytesLogged, dataBytes, usedShare)) {
+                    yield LogState.SLOW_TO_REPLAY;
+                }
+                yield hasEnough ? LogState.POSTPONED : LogState.SHORT;
+            }
+        };
     }
 
     /**
-     * Returns whether a snapshot is due because of the {@link ReplayBudget}. An explicit {@code snapCount} takes
-     * precedence over the budget. ZooKeeper takes no snapshot before half of that count, so until then the budget causes
-     * one only if the log is clearly larger than the data. The first four parameters are those of {@link #isDue}.
-     *
-     * @param usedShare the share of the budget needed to replay the log written since the last snapshot
+     * ZooKeeper takes no snapshot before half of {@code snapCount}, so until then the budget causes one only if the log is clearly
+     * larger than the data.
      */
-    public boolean isReplayTooLong(
-            int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes, double usedShare) {
-        double jitter = 2.0 * transactionsWanted / transactions - 1;
+    private boolean isSlowToReplay(
+            double jitter, long transactionsLogged, long bytesLogged, long dataBytes, double usedShare) {
         double delay = 1 + Math.max(0, jitter) * DELAY_SHARE_MAX;
         boolean isWorthWriting =
                 transactionsLogged >= delay * transactions / 2 || bytesLogged >= delay * REPLAY_GROWTH * dataBytes;
-        return outgrowsData && isWorthWriting && ReplayBudget.isDue(usedShare, jitter);
-    }
-
-    /**
-     * Returns whether a snapshot is due so that a purge can free disk space. The intervals between snapshots shrink with
-     * the free space, so that the log of the retained snapshots fits on a disk of any size.
-     *
-     * @param obsoleteBytes the stored bytes that a new snapshot makes obsolete, in addition to those it replaces
-     * @param dataBytes the estimated size of a snapshot, or 0 if snapshots are on another volume
-     * @param headroomBytes the bytes that can be written before writes are rejected
-     */
-    public static boolean isDueToFreeSpace(long obsoleteBytes, long dataBytes, long headroomBytes) {
-        return obsoleteBytes >= Math.max(OBSOLETE_BYTES_MIN, Math.max(dataBytes / 4, (headroomBytes - dataBytes) / 2));
+        return isWorthWriting && ReplayBudget.isDue(usedShare, jitter);
     }
 
     /** Returns whether a log of the given size has outgrown the data. */

@@ -66,6 +66,25 @@ class PurgePlanTest {
     }
 
     @Test
+    void theSnapshotsOfACrashLoopDoNotDisplaceTheHistory() {
+        StoredFiles files = new StoredFiles(new TreeMap<>(), new TreeMap<>());
+        files.snapshots().put(100L, new StoredFiles.Snapshot(100 * MIB, 0));
+        files.logBytes().put(101L, 100 * MIB);
+        List<Volume> volumes = Volume.of(free, floorBytes, 100 * MIB);
+        // Together, these snapshots would exceed the budget of 4 GiB five times.
+        for (long zxid = 1_000; zxid < 1_200; zxid++) {
+            long nowMillis = 30 * HOUR + zxid * 5_000;
+            files.snapshots().put(zxid, new StoredFiles.Snapshot(100 * MIB, nowMillis));
+            files.logBytes().put(zxid + 1, 4_096L);
+            PurgePlan plan = new PurgePlan(files, Set.of(), unbrokenFrom, ONE_DAY, volumes, nowMillis);
+            files.snapshots().keySet().removeAll(plan.deletedSnapshots());
+            assertTrue(plan.base() <= 100);
+        }
+        assertEquals(
+                Set.of(100L, 1_000L, 1_197L, 1_198L, 1_199L), files.snapshots().keySet());
+    }
+
+    @Test
     void snapshotsBeforeAGapAreNotThinnedOut() {
         unbrokenFrom = 401;
         assertEquals(Set.of(500L, 600L, 700L), plan(ONE_DAY).deletedSnapshots());

@@ -8,6 +8,7 @@ import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
+import io.zookit.snapshotting.SnapshotPolicy.RestartRule;
 import java.util.List;
 
 /** Configures the request pipeline with small limits, so that a few requests are enough to reach each limit. */
@@ -40,7 +41,8 @@ final class ReplicaOptions {
     }
 
     private static SnapshotPolicy snapshots(SimulationOptions options) {
-        return SnapshotPolicy.ofZooKeeper(options.snapshotTransactions(), options.has(Feature.SNAPSHOT_AFTER_REPLAY));
+        return SnapshotPolicy.byTransactions(options.snapshotTransactions())
+                .with(options.has(Feature.SNAPSHOT_AFTER_REPLAY) ? RestartRule.SNAPSHOT_AT_ONCE : RestartRule.NONE);
     }
 
     static NodeOptions of(SimulationOptions options, long serverId) {

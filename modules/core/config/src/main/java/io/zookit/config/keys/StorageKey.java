@@ -40,11 +40,11 @@ public final class StorageKey {
             prefixed("snapCount", ANY_COUNT, 100_000),
             "The maximum number of transactions between snapshots; at least 2. If it is not set, a snapshot also"
                     + " waits until the log has grown by 256 MB and by twice the size of the data, or until its"
-                    + " replay would take too long. The files storage engine does not wait.");
+                    + " replay would take too long, but at most ten minutes. The files storage engine does not wait.");
     public static final FlagKey SNAPSHOT_AFTER_RESTART = KEYS.flag(
             prefixed("snapshot.afterRestart", SWITCH, true, OWN),
-            "Takes a snapshot if a restart would need more than three log files, and with the files storage engine also"
-                    + " after a restart or a log truncation. Jobs that keep only the newest files rely on it.");
+            "Takes a snapshot if a restart would need more than three log files, and with mapdb and files also after a"
+                    + " restart or a log truncation. Jobs that keep or copy only the newest files rely on it.");
     public static final NumberKey SNAP_SIZE_LIMIT_IN_KB = KEYS.number(
             prefixed("snapSizeLimitInKb", range(0, Long.MAX_VALUE / 1024, "KB"), 4_194_304)
                     .orLeast(),

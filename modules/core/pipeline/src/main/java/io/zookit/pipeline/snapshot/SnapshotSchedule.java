@@ -4,8 +4,12 @@ import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.snapshotting.ReplayBudget;
 import io.zookit.snapshotting.SnapshotPolicy;
+import io.zookit.snapshotting.SnapshotPolicy.LogState;
+import io.zookit.snapshotting.SnapshotPolicy.RestartRule;
+import io.zookit.spi.consensus.Role;
 import io.zookit.tree.DataTree;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -15,6 +19,8 @@ import java.util.random.RandomGenerator;
  * covers the old one, unless it is for a learner. If interrupted snapshots have left three needed files, the next snapshot starts none. If
  * a late or failed snapshot keeps the purge from deleting more log than the size of the data, and at least 64 MB, another one follows. Less
  * log suffices for that on a nearly full disk.
+ *
+ * <p>Backup jobs copy the newest snapshot, so one follows a replay, and none is postponed beyond {@link SnapshotPolicy#POSTPONE_MILLIS_MAX}.
  */
 final class SnapshotSchedule {
     /** The minimum time between two snapshots that are taken only because the tree has shrunk. */
@@ -25,11 +31,19 @@ final class SnapshotSchedule {
 
     private static final long FILE_CHECK_MILLIS = 250;
 
+    /** The snapshot after a replay leaves the CPU to the rest of the startup and to the reconnecting clients for this long. */
+    private static final long SERVING_PAUSE_MILLIS = 1_000;
+
+    /** A snapshot of this much data costs too little to wait. */
+    private static final long SMALL_DATA_BYTES = 64 << 10;
+
     private static final long NOT_REQUESTED = Long.MAX_VALUE;
+    private static final long NEVER = Long.MAX_VALUE;
 
     enum Reason {
         NONE,
         LOG_GROWTH,
+        POSTPONED,
         LOG_REOPENED,
         LOG_FILES,
         REPLAY_BUDGET,
@@ -39,8 +53,11 @@ final class SnapshotSchedule {
 
     /** The decisions that depend on the free disk space. */
     interface Disk {
-        /** Returns whether there is room for a snapshot whose only purpose is to shorten log replay. */
+        /** Returns whether there is room for a snapshot that only shortens the replay, or serves backup and cleanup jobs. */
         boolean hasRoomForEarlySnapshot();
+
+        /** Returns whether the server deletes old snapshots by itself. */
+        boolean isPurged();
 
         /** Returns whether a purge needs a new snapshot to free the space of the log or, optionally, of deleted data. */
         boolean needsSnapshotToPurge(long loggedBytes, boolean countsDeletedData);
@@ -53,6 +70,7 @@ final class SnapshotSchedule {
     private final LogGrowthCounter logGrowth;
     private final SnapshotPolicy policy;
     private final Disk disk;
+    private final Supplier<Role> role;
     private final BooleanSupplier usesBlocks;
     private final BooleanSupplier needsTooManyFiles;
     private final RandomGenerator random;
@@ -70,6 +88,15 @@ final class SnapshotSchedule {
 
     /** Whether the log was replayed or truncated, and no snapshot has started since. */
     private boolean wasLogReopened;
+
+    /** When the snapshot for that replay is due under {@link RestartRule#SNAPSHOT_WHEN_SERVING}. */
+    private long afterReplayMillis = NEVER;
+
+    /** When a postponed or interrupted snapshot can wait no longer. */
+    private long postponedUntilMillis = NEVER;
+
+    /** The zxid of the state when it was loaded from the storage. */
+    private long recoveredZxid;
 
     /** The bytes that were logged before the start of the newest snapshot, and that no purge can delete. */
     private long pinnedBytes;
@@ -89,6 +116,7 @@ final class SnapshotSchedule {
     private boolean isFileCheckPending;
 
     /**
+     * @param role supplies the server's role; a standalone server leads
      * @param usesBlocks whether the newest snapshot consists of blocks, which load faster
      * @param needsTooManyFiles whether a restart needs more log files than a cleanup job keeps
      */
@@ -97,6 +125,7 @@ final class SnapshotSchedule {
             LogGrowthCounter logGrowth,
             SnapshotPolicy policy,
             Disk disk,
+            Supplier<Role> role,
             BooleanSupplier usesBlocks,
             BooleanSupplier needsTooManyFiles,
             RandomGenerator random) {
@@ -104,17 +133,21 @@ final class SnapshotSchedule {
         this.logGrowth = logGrowth;
         this.policy = policy;
         this.disk = disk;
+        this.role = role;
         this.usesBlocks = usesBlocks;
         this.needsTooManyFiles = needsTooManyFiles;
         this.random = random;
         this.transactionsWanted = drawNext();
         this.budget = recoveredBudget();
         this.wasLogReopened = logGrowth.transactions() > 0;
+        this.recoveredZxid = state.tree().lastZxid();
     }
 
     /** Returns why a snapshot is due now. */
     Reason reason(long nowMillis) {
-        Reason reason = reasonFromLog();
+        LogState log = logState();
+        updateDeadlines(log, nowMillis);
+        Reason reason = reasonFromLog(log, nowMillis);
         if (reason != Reason.NONE) {
             return reason;
         } else if (isRequestDue()) {
@@ -123,6 +156,36 @@ final class SnapshotSchedule {
         boolean countsDeletedData = nowMillis - SHRINK_PAUSE_MILLIS >= startedMillis;
         boolean freesSpace = loggedTransactions() > 0 && disk.needsSnapshotToPurge(loggedBytes(), countsDeletedData);
         return freesSpace ? Reason.FREE_SPACE : reasonFromOldFiles(nowMillis);
+    }
+
+    private void updateDeadlines(LogState log, long nowMillis) {
+        if (log == LogState.POSTPONED && postponedUntilMillis == NEVER && !hasRecoveredState()) {
+            postponedUntilMillis = nowMillis + SnapshotPolicy.POSTPONE_MILLIS_MAX;
+        }
+        if (wasLogReopened && policy.restartRule() == RestartRule.SNAPSHOT_WHEN_SERVING) {
+            Role current = role.get();
+            afterReplayMillis = current == Role.LOOKING
+                    ? NEVER
+                    : Math.min(afterReplayMillis, nowMillis + pauseAfterReplayMillis(current));
+        }
+    }
+
+    /**
+     * A follower or observer of ZooKeeper takes no snapshot after a restart. If nothing purges, a crash loop of such a member must therefore
+     * not add snapshots that are much larger than the log that they cover.
+     */
+    private long pauseAfterReplayMillis(Role current) {
+        long dataBytes = state.snapshotBytes();
+        if (dataBytes <= SMALL_DATA_BYTES) {
+            return 0;
+        }
+        boolean wastesSpace = current != Role.LEADING && !disk.isPurged() && dataBytes > 2 * loggedBytes();
+        return wastesSpace ? SnapshotPolicy.POSTPONE_MILLIS_MAX : SERVING_PAUSE_MILLIS;
+    }
+
+    /** Returns whether no transaction has been applied since recovery. That state is uncommitted if a member's data runs standalone. */
+    boolean hasRecoveredState() {
+        return state.tree().lastZxid() == recoveredZxid;
     }
 
     /** Returns why the log files from before the newest snapshot need another one. */
@@ -143,25 +206,39 @@ final class SnapshotSchedule {
                 : Reason.NONE;
     }
 
-    /** Returns when {@link #reason} must be called again, because the last write before a pause may have added a log file. */
+    /** Returns when {@link #reason} must be called again: a snapshot waits, or the last write before a pause may have added a log file. */
     long nextDeadlineMillis(long nowMillis) {
         boolean isAwaited = policy.boundsLogFiles() && isFileCheckPending && nowMillis < nextFileCheckMillis;
-        return isAwaited ? nextFileCheckMillis : Long.MAX_VALUE;
+        long dueMillis = Math.min(afterReplayMillis, postponedUntilMillis);
+        return Math.min(isAwaited ? nextFileCheckMillis : NEVER, nowMillis < dueMillis ? dueMillis : NEVER);
     }
 
     /** Like {@link #reason}, but considers only the log since the start of the newest snapshot. */
-    Reason reasonFromLog() {
-        long transactions = loggedTransactions();
-        long dataBytes = state.snapshotBytes();
-        if (policy.isDue(transactionsWanted, transactions, loggedBytes(), dataBytes)) {
+    Reason reasonFromLog(long nowMillis) {
+        return reasonFromLog(logState(), nowMillis);
+    }
+
+    private Reason reasonFromLog(LogState log, long nowMillis) {
+        if (log == LogState.DUE) {
             return Reason.LOG_GROWTH;
-        } else if (wasLogReopened && policy.afterReplay() && disk.hasRoomForEarlySnapshot()) {
+        }
+        Reason early = earlyReason(log, nowMillis);
+        return early != Reason.NONE && disk.hasRoomForEarlySnapshot() ? early : Reason.NONE;
+    }
+
+    private Reason earlyReason(LogState log, long nowMillis) {
+        if (wasLogReopened
+                && (policy.restartRule() == RestartRule.SNAPSHOT_AT_ONCE || nowMillis >= afterReplayMillis)) {
             return Reason.LOG_REOPENED;
-        } else if (policy.isReplayTooLong(transactionsWanted, transactions, loggedBytes(), dataBytes, usedBudgetShare())
-                && disk.hasRoomForEarlySnapshot()) {
+        } else if (log == LogState.SLOW_TO_REPLAY) {
             return Reason.REPLAY_BUDGET;
         }
-        return Reason.NONE;
+        return nowMillis >= postponedUntilMillis ? Reason.POSTPONED : Reason.NONE;
+    }
+
+    private LogState logState() {
+        return policy.logState(
+                transactionsWanted, loggedTransactions(), loggedBytes(), state.snapshotBytes(), usedBudgetShare());
     }
 
     /** Requests a snapshot that includes a zxid. Requests that arrive during a traversal share the next snapshot. */
@@ -205,6 +282,10 @@ final class SnapshotSchedule {
         budget = new ReplayBudget(state.tree().nodeCount(), state.snapshotBytes());
         requestedZxid = NOT_REQUESTED;
         wasLogReopened = false;
+        afterReplayMillis = NEVER;
+        postponedUntilMillis = policy.restartRule() == RestartRule.SNAPSHOT_WHEN_SERVING
+                ? nowMillis + SnapshotPolicy.POSTPONE_MILLIS_MAX
+                : NEVER;
     }
 
     /**
@@ -215,6 +296,7 @@ final class SnapshotSchedule {
     void written(boolean coversLastFile) {
         if (isIncomplete) {
             isIncomplete = false;
+            postponedUntilMillis = NEVER;
             pinnedBytes = hasRolled && coversLastFile ? 0 : lastFileBytes;
         }
     }
@@ -228,6 +310,9 @@ final class SnapshotSchedule {
         lastFileBytes = 0;
         isIncomplete = false;
         wasLogReopened = replayed > 0;
+        afterReplayMillis = NEVER;
+        postponedUntilMillis = NEVER;
+        recoveredZxid = state.tree().lastZxid();
         budget = recoveredBudget();
     }
 

@@ -4,7 +4,6 @@ import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.snapshotting.Purger;
 import io.zookit.snapshotting.ReplayBudget;
-import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.spi.storage.Storage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +13,7 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSpace.class);
 
     /**
-     * If purging is disabled, snapshots are taken early (to meet the {@link ReplayBudget}) only while the disk has room
+     * If purging is disabled, snapshots are taken early (for the {@link ReplayBudget} or for backup jobs) only while the disk has room
      * for this many more snapshots.
      */
     private static final int SPARE_SNAPSHOTS = 5;
@@ -24,6 +23,8 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
 
     /** Less log than this, or than the size of the data, does not justify a snapshot while the disk has room. */
     private static final long PINNED_BYTES_MIN = 64L << 20;
+
+    private static final long OBSOLETE_BYTES_MIN = 1L << 20;
 
     private final ReplicaState state;
     private final DiskSpaceMonitor diskSpace;
@@ -92,10 +93,27 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
         long dataBytes = state.snapshotBytes();
         long deleted = countsDeletedData ? Math.max(0, purger.newestSnapshotBytes() - dataBytes) : 0;
         if (diskSpace.isShared()) {
-            return SnapshotPolicy.isDueToFreeSpace(loggedBytes + deleted, dataBytes, diskSpace.bytesBeforeFloor());
+            return isDueToFreeSpace(loggedBytes + deleted, dataBytes, diskSpace.bytesBeforeFloor());
         }
-        return SnapshotPolicy.isDueToFreeSpace(deleted, dataBytes, diskSpace.snapshotBytesBeforeFloor())
+        return isDueToFreeSpace(deleted, dataBytes, diskSpace.snapshotBytesBeforeFloor())
                 || isLogVolumeFilling(loggedBytes);
+    }
+
+    /**
+     * Returns whether a snapshot is due so that a purge can free disk space. The intervals between snapshots shrink with
+     * the free space, so that the log of the retained snapshots fits on a disk of any size.
+     *
+     * @param obsoleteBytes the stored bytes that a new snapshot makes obsolete, in addition to those it replaces
+     * @param dataBytes the estimated size of a snapshot, or 0 if snapshots are on another volume
+     * @param headroomBytes the bytes that can be written before writes are rejected
+     */
+    private static boolean isDueToFreeSpace(long obsoleteBytes, long dataBytes, long headroomBytes) {
+        return obsoleteBytes >= Math.max(OBSOLETE_BYTES_MIN, Math.max(dataBytes / 4, (headroomBytes - dataBytes) / 2));
+    }
+
+    @Override
+    public boolean isPurged() {
+        return purges;
     }
 
     @Override
@@ -114,9 +132,7 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
 
     /** Returns whether the log has its own volume, on which only another snapshot lets a purge keep enough space free. */
     private boolean isLogVolumeFilling(long loggedBytes) {
-        return !diskSpace.isShared()
-                && purges
-                && SnapshotPolicy.isDueToFreeSpace(loggedBytes, 0, diskSpace.logBytesBeforeFloor());
+        return !diskSpace.isShared() && purges && isDueToFreeSpace(loggedBytes, 0, diskSpace.logBytesBeforeFloor());
     }
 
     /** Without purging, early snapshots could fill up the disk. */

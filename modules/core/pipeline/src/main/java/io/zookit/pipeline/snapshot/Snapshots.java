@@ -14,6 +14,7 @@ import io.zookit.snapshotting.SnapshotOutput;
 import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.snapshotting.SnapshotWriteJob;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
@@ -64,9 +65,6 @@ public final class Snapshots implements AutoCloseable {
 
     /** Guards starting and suspending snapshots, since the thread that modifies the storage can suspend them. */
     private final Object startLock = new Object();
-
-    /** The zxid of the state when it was loaded from the storage, up to which everything is durable. */
-    private long recoveredZxid;
 
     /** Whether recovery loaded blocks, which is the assumed format until a snapshot is written. */
     private boolean recoveredBlocks;
@@ -138,12 +136,22 @@ public final class Snapshots implements AutoCloseable {
         this.space = new SnapshotSpace(
                 state, diskSpace, storage, purger, options.retention().purges());
         this.schedule = new SnapshotSchedule(
-                state, logGrowth, options.policy(), space, this::usesBlocks, this::needsTooManyFiles, random);
-        this.recoveredZxid = state.tree().lastZxid();
+                state,
+                logGrowth,
+                options.policy(),
+                space,
+                this::role,
+                this::usesBlocks,
+                this::needsTooManyFiles,
+                random);
     }
 
     public SnapshotStatistics statistics() {
         return statistics;
+    }
+
+    private Role role() {
+        return server.role().isStandalone() ? Role.LEADING : server.role().now();
     }
 
     private boolean usesBlocks() {
@@ -153,9 +161,7 @@ public final class Snapshots implements AutoCloseable {
 
     /** The recovered state may be uncommitted, if a member has been started as a standalone server, so it gets no snapshot for this reason. */
     private boolean needsTooManyFiles() {
-        return !suspended
-                && state.tree().lastZxid() != recoveredZxid
-                && neededFiles() > TransactionLog.RESTART_FILES_MAX;
+        return !suspended && !schedule.hasRecoveredState() && neededFiles() > TransactionLog.RESTART_FILES_MAX;
     }
 
     private int neededFiles() {
@@ -327,7 +333,6 @@ public final class Snapshots implements AutoCloseable {
     public void restart(long replayed, long replayedBytes) {
         schedule.restart(replayed, replayedBytes);
         due = null;
-        recoveredZxid = state.tree().lastZxid();
     }
 
     /** Treats a truncation like a restart, as ZooKeeper does. */
@@ -378,8 +383,10 @@ public final class Snapshots implements AutoCloseable {
 
     private void begin(DueSnapshot next, long nowMillis) {
         long zxid = state.tree().lastZxid();
-        BooleanSupplier isLogged =
-                zxid == recoveredZxid ? () -> true : () -> hooks.syncedZxid().getAsLong() >= zxid;
+        // The recovered state is durable.
+        BooleanSupplier isLogged = schedule.hasRecoveredState()
+                ? () -> true
+                : () -> hooks.syncedZxid().getAsLong() >= zxid;
         SnapshotWriteJob started = new SnapshotWriteJob(
                 storage,
                 purger,
@@ -463,7 +470,7 @@ public final class Snapshots implements AutoCloseable {
                 && (nowMillis >= throttle.nextSliceMillis() || isUrgent(current))) {
             long beganNanos = clock.monotonicNanos();
             traverseSlice(current, beganNanos);
-            boolean overdue = schedule.reasonFromLog() != Reason.NONE;
+            boolean overdue = schedule.reasonFromLog(nowMillis) != Reason.NONE;
             throttle.walked(clock.monotonicMillis(), clock.monotonicNanos() - beganNanos, overdue);
         }
     }

@@ -28,6 +28,7 @@ import io.zookit.snapshotting.LearnerSnapshot;
 import io.zookit.snapshotting.ReplayBudget;
 import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
+import io.zookit.snapshotting.SnapshotPolicy.RestartRule;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.SnapshotStore;
@@ -60,6 +61,8 @@ class SnapshotsTest {
     private static final int ZNODES = 300_000;
     private static final int RECORD_BYTES = 170;
     private static final Txn SET = new Txn.SetData(OpCode.SET_DATA, "/0", new byte[0], 1);
+    private static final SnapshotPolicy MAPDB =
+            SnapshotPolicy.byGrowth(100_000).with(RestartRule.SNAPSHOT_WHEN_SERVING);
 
     /** The simulated time between two reads of the clock, which is about one page of a traversal. */
     private static final long STEP_NANOS = 100_000;
@@ -73,6 +76,7 @@ class SnapshotsTest {
     private RetentionPolicy retention = RetentionPolicy.KEEP_ALL;
     private boolean storageFails;
     private long nowNanos;
+    private int startedSnapshots;
     private int completedSnapshots;
     private int logRolls;
     private long zxidBeforeRoll;
@@ -92,7 +96,7 @@ class SnapshotsTest {
 
     @Test
     void aSnapshotRollsTheLogOnce() {
-        Snapshots snapshots = scheduler(SnapshotPolicy.ofZooKeeper(1_000, true), 1);
+        Snapshots snapshots = scheduler(SnapshotPolicy.byTransactions(1_000).with(RestartRule.SNAPSHOT_AT_ONCE), 1);
         snapshots.restart(1, RECORD_BYTES);
         runCycles(snapshots, SET, RECORD_BYTES, 1, 30);
         idle(snapshots, 1_000);
@@ -118,9 +122,9 @@ class SnapshotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 2", "false, 5"})
-    void failedSnapshotsAddNoFourthLogFile(boolean bounded, int expectedRolls) {
-        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).withBoundedLogFiles(bounded), 1);
+    @CsvSource({"BOUND_LOG_FILES, 2", "NONE, 5"})
+    void failedSnapshotsAddNoFourthLogFile(RestartRule rule, int expectedRolls) {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).with(rule), 1);
         storageFails = true;
         for (int attempt = 0; attempt < 5; attempt++) {
             snapshots.request(0);
@@ -131,8 +135,49 @@ class SnapshotsTest {
     }
 
     @Test
+    void aCrashLoopThatInterruptsEverySnapshotAddsNoFourthLogFile() {
+        Snapshots snapshots = scheduler(MAPDB, 1);
+        storageFails = true;
+        for (int restart = 1; restart <= 5; restart++) {
+            snapshots.restart(restart, RECORD_BYTES);
+            runCycles(snapshots, SET, RECORD_BYTES, 1, 10);
+        }
+
+        assertEquals(List.of(5, 2), List.of(startedSnapshots, logRolls));
+    }
+
+    @Test
+    void aLargeTreeServesBeforeAndDuringTheSnapshotAfterAReplay() {
+        Snapshots snapshots = scheduler(MAPDB, ZNODES);
+        snapshots.restart(1, RECORD_BYTES);
+        runCycles(snapshots, SET, RECORD_BYTES, 1, 999);
+        assertTrue(snapshots.isIdle() && startedSnapshots == 0);
+
+        for (int cycle = 0; cycle < 60_000 && completedSnapshots == 0; cycle++) {
+            long beforeNanos = nowNanos;
+            runCycles(snapshots, SET, RECORD_BYTES, 1, 1);
+            assertTrue(nowNanos - beforeNanos < 2_000_000 && !snapshots.delaysRequests());
+        }
+        assertEquals(1, completedSnapshots);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, false, 1", "8, false, 0", "8, true, 1"})
+    void withoutPurgingTheSnapshotAfterAReplayNeedsRoomForFiveMore(long freeMiB, boolean purges, int expected) {
+        retention = purges ? RetentionPolicy.ofCount(3) : RetentionPolicy.KEEP_ALL;
+        setFreeSpace(freeMiB << 20);
+        // The tree has about 2 MB.
+        Snapshots snapshots = scheduler(MAPDB, 10_000);
+        snapshots.restart(1, RECORD_BYTES);
+        storageFails = true;
+        idle(snapshots, 2_000);
+
+        assertEquals(expected, startedSnapshots);
+    }
+
+    @Test
     void aSnapshotToReclaimSpaceAlwaysRolls() {
-        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).withBoundedLogFiles(true), 1);
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).with(RestartRule.BOUND_LOG_FILES), 1);
         logFilesBeforeRolls = 3;
         assertTrue(snapshots.requestIfRoom(0, /* toReclaim= */ true));
         idle(snapshots, 10);
@@ -143,7 +188,7 @@ class SnapshotsTest {
     @ParameterizedTest
     @CsvSource({"3, 0", "4, 1"})
     void aFourthLogFileCausesASnapshotButNotOfTheRecoveredState(int files, int expected) {
-        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).withBoundedLogFiles(true), 1);
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).with(RestartRule.BOUND_LOG_FILES), 1);
         logFilesBeforeRolls = files;
         snapshots.restart(1, RECORD_BYTES);
         idle(snapshots, 1_000);
@@ -371,6 +416,7 @@ class SnapshotsTest {
         }
         loader.finish(0);
         SnapshotStore store = stub(SnapshotStore.class, arguments -> {
+            startedSnapshots++;
             if (storageFails) {
                 throw new StorageException("Disk quota exceeded", null);
             }
@@ -381,7 +427,11 @@ class SnapshotsTest {
         Storage storage = (Storage) Proxy.newProxyInstance(
                 Storage.class.getClassLoader(),
                 new Class<?>[] {Storage.class},
-                (proxy, method, arguments) -> method.getName().equals("log") ? files : store);
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "log" -> files;
+                    case "location" -> "the test's volume";
+                    default -> store;
+                });
         ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
         ServerContext server = ServerContext.of(state, new ServerRole(), new SteppingClock());
         return new Snapshots(
