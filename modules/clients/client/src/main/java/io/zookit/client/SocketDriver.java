@@ -87,7 +87,7 @@ final class SocketDriver implements Runnable {
         this.random = random;
         this.responseBytesMax = responseBytesMax;
         this.selector = Selector.open();
-        this.writableProbe = new WritableServerProbe(selector, addresses, security);
+        this.writableProbe = new WritableServerProbe(this::execute, addresses, security);
         callbacks.onCaughtUp(() -> execute(() -> {}));
     }
 
@@ -159,9 +159,7 @@ final class SocketDriver implements Runnable {
             selector.select(Math.max(1, nextWakeUp() - now()));
         }
         for (SelectionKey key : selector.selectedKeys()) {
-            if (key.attachment() instanceof WritableServerProbe probe) {
-                probe.ready(key);
-            } else if (key.isValid() && key.attachment() instanceof ServerChannel from) {
+            if (key.isValid() && key.attachment() instanceof ServerChannel from) {
                 onSelected(from, key);
             }
         }

@@ -33,7 +33,7 @@ final class HandshakeOnlyServer implements AutoCloseable {
 
     volatile boolean hasExpiredSessions;
 
-    private HandshakeOnlyServer(ServerSocket listener, boolean silent, boolean readOnly) {
+    HandshakeOnlyServer(ServerSocket listener, boolean silent, boolean readOnly) {
         this.listener = listener;
         this.silent = silent;
         this.readOnly = readOnly;

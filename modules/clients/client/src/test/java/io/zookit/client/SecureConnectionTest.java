@@ -2,6 +2,7 @@ package io.zookit.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RequestEncoder;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -23,9 +25,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,10 @@ class SecureConnectionTest {
     }
 
     private LoopbackServer server(String address, byte[] body) throws Exception {
+        return new LoopbackServer(listen(address), body);
+    }
+
+    private ServerSocket listen(String address) throws Exception {
         X509Bundle certificate = new CertificateBuilder()
                 .ecp256()
                 .subject("CN=server")
@@ -64,9 +71,7 @@ class SecureConnectionTest {
                 .buildIssuedBy(ca);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(certificate.toKeyManagerFactory().getKeyManagers(), new TrustManager[0], null);
-        SSLServerSocket port = (SSLServerSocket)
-                context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        return new LoopbackServer(port, body);
+        return context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     private Map<String, String> properties(Path authorities) {
@@ -163,6 +168,28 @@ class SecureConnectionTest {
             } catch (IOException gone) {
                 // The client has disconnected and will retry, or the port was closed.
             }
+        }
+    }
+
+    @Test
+    void theSearchForAWritableServerAbandonsOneThatStalls() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                HandshakeOnlyServer writable = new HandshakeOnlyServer(listen("127.0.0.1"), false, false)) {
+            List<Server> servers =
+                    List.of(new Server("127.0.0.1", silent.getLocalPort()), new Server("127.0.0.1", writable.port()));
+            BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+            WritableServerProbe probe = new WritableServerProbe(
+                    tasks::add,
+                    new AddressSelector(servers, InetAddress::getAllByName, new Random(1)),
+                    ClientSecurity.of(properties(trusted), false));
+            assertNull(probe.search(probe.next()));
+            try (Socket stalled = silent.accept()) {
+                assertNull(probe.search(probe.next()));
+                // Returns when the first probe has closed its socket.
+                stalled.getInputStream().transferTo(OutputStream.nullOutputStream());
+            }
+            tasks.take().run();
+            assertEquals(servers.get(1), probe.search(0).server());
         }
     }
 

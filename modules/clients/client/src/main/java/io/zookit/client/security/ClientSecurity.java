@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS and SASL configuration of a client. TLS is set by {@code zookeeper.client.secure} and
- * {@code zookeeper.ssl.*}, SASL by the JAAS file in {@code java.security.auth.login.config}. Not thread-safe.
+ * {@code zookeeper.ssl.*}, SASL by the JAAS file in {@code java.security.auth.login.config}. Only {@link #wire} is thread-safe.
  */
 public final class ClientSecurity {
     private static final String SECURE = "zookeeper.client.secure";

@@ -3,7 +3,7 @@ package io.zookit.client.security;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The plain or TLS transport of a session over a connected socket. No method blocks. Not thread-safe. */
+/** The plain or TLS transport of a session over a connected socket. No method blocks unless the socket is in blocking mode. Not thread-safe. */
 public interface Wire {
     /**
      * Advances the transport's handshake, if it has one.
