@@ -4,13 +4,14 @@ import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.security.ClientSecurity;
 import io.zookit.client.security.Wire;
 import io.zookit.wire.JuteWriter;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,20 +20,25 @@ import org.slf4j.LoggerFactory;
 final class ServerChannel {
     private static final Logger LOG = LoggerFactory.getLogger(ServerChannel.class);
 
+    private sealed interface State {}
+
+    private record New() implements State {}
+
+    private record Connecting(SocketChannel socket, Selector selector) implements State {}
+
+    /** The server has accepted the TCP connection. */
+    private record Handshaking(SelectionKey key, Wire wire) implements State {}
+
+    /** @param isPaused whether reading stopped, possibly with input left */
+    private record Established(SelectionKey key, Wire wire, boolean isPaused) implements State {}
+
+    private record Closed(boolean wasAccepted) implements State {}
+
     private final Endpoint endpoint;
     private final ClientSecurity security;
     private final ReceivedFrames received;
     private final JuteWriter out = new JuteWriter(64);
-    private @Nullable SocketChannel socket;
-    private @Nullable SelectionKey key;
-    /** Set once the socket is connected. */
-    private @Nullable Wire wire;
-
-    private boolean established;
-    private boolean closed;
-    /** Whether reading stopped, possibly with input left. */
-    private boolean paused;
-
+    private State state = new New();
     private ByteBuffer sending = ByteBuffer.allocate(0);
 
     ServerChannel(Endpoint endpoint, ClientSecurity security, int responseBytesMax) {
@@ -47,43 +53,49 @@ final class ServerChannel {
 
     /** Returns whether {@link #open} has not been called yet. */
     boolean isNew() {
-        return socket == null && !closed;
+        return state instanceof New;
     }
 
     /** Starts to connect. The selection key has this object as its attachment. Returns whether it is established already. */
     boolean open(Selector selector) throws IOException {
-        SocketChannel opened = SocketChannel.open();
-        socket = opened;
-        opened.configureBlocking(false);
-        opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        key = opened.register(selector, SelectionKey.OP_CONNECT, this);
-        return endpoint.connect(opened) && establish();
+        SocketChannel socket = SocketChannel.open();
+        state = new Connecting(socket, selector);
+        socket.configureBlocking(false);
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        socket.register(selector, SelectionKey.OP_CONNECT, this);
+        return endpoint.connect(socket) && establish();
     }
 
     /** Continues to connect, and then the TLS handshake, if any. Returns whether both are complete. */
     boolean establish() throws IOException {
-        SocketChannel opened = Objects.requireNonNull(socket);
-        if (wire == null && opened.finishConnect()) {
-            wire = security.wire(
-                    opened, endpoint.server().host(), endpoint.server().port());
+        if (state instanceof Connecting(SocketChannel socket, Selector selector) && socket.finishConnect()) {
+            Wire wire = security.wire(
+                    socket, endpoint.server().host(), endpoint.server().port());
+            state = new Handshaking(socket.keyFor(selector), wire);
         }
-        established = wire != null && wire.handshake();
-        return established;
+        if (state instanceof Handshaking(SelectionKey key, Wire wire) && wire.handshake()) {
+            state = new Established(key, wire, false);
+        }
+        return isEstablished();
     }
 
     /** Returns whether the server has accepted the TCP connection, even if it has been closed since. */
     boolean wasAccepted() {
-        return wire != null;
+        return switch (state) {
+            case New _, Connecting _ -> false;
+            case Handshaking _, Established _ -> true;
+            case Closed closed -> closed.wasAccepted();
+        };
     }
 
     /** Returns whether frames can be sent and received. */
     boolean isEstablished() {
-        return established && !closed;
+        return state instanceof Established;
     }
 
     /** Reads as much as fits in the buffer, and returns whether more bytes may be available. */
     boolean read() throws IOException {
-        return received.read(Objects.requireNonNull(wire));
+        return state instanceof Established established && received.read(established.wire());
     }
 
     /** Returns the next complete frame without its length prefix, which is valid until the next call, or {@code null}. */
@@ -98,11 +110,13 @@ final class ServerChannel {
     }
 
     boolean isPaused() {
-        return paused;
+        return state instanceof Established established && established.isPaused();
     }
 
     void paused(boolean isPaused) {
-        paused = isPaused;
+        if (state instanceof Established(SelectionKey key, Wire wire, boolean wasPaused) && wasPaused != isPaused) {
+            state = new Established(key, wire, isPaused);
+        }
     }
 
     /** Returns the buffer for the frames of a {@link SessionMover}. */
@@ -112,35 +126,45 @@ final class ServerChannel {
 
     /** Writes as much of the pending bytes as the socket accepts, and selects the events to wait for. */
     void flush(JuteWriter pending, boolean reads) throws IOException {
-        if (wire == null || key == null || closed) {
-            return;
+        switch (state) {
+            case New _, Connecting _, Closed _ -> {}
+            case Handshaking(SelectionKey key, Wire wire) -> select(key, wire.isFull(), true);
+            case Established(SelectionKey key, Wire wire, boolean _) -> {
+                if (!sending.hasRemaining() && pending.size() > 0) {
+                    sending = ByteBuffer.wrap(pending.toByteArray());
+                    pending.clear();
+                }
+                if (sending.hasRemaining() || wire.isFull()) {
+                    wire.write(sending);
+                }
+                select(key, wire.isFull() || sending.hasRemaining() || pending.size() > 0, reads);
+            }
         }
-        if (established && !sending.hasRemaining() && pending.size() > 0) {
-            sending = ByteBuffer.wrap(pending.toByteArray());
-            pending.clear();
-        }
-        if (established && (sending.hasRemaining() || wire.isFull())) {
-            wire.write(sending);
-        }
-        boolean hasUnsent = wire.isFull() || (established && (sending.hasRemaining() || pending.size() > 0));
-        int interestOps = (hasUnsent ? SelectionKey.OP_WRITE : 0) | (reads || !established ? SelectionKey.OP_READ : 0);
+    }
+
+    private static void select(SelectionKey key, boolean writes, boolean reads) {
+        int interestOps = (writes ? SelectionKey.OP_WRITE : 0) | (reads ? SelectionKey.OP_READ : 0);
         if (key.interestOps() != interestOps) {
             key.interestOps(interestOps);
         }
     }
 
     void close(String reason) {
-        SocketChannel old = socket;
-        if (!closed && old != null) {
-            LOG.debug("Connection to {} closed: {}", endpoint, reason);
-            try (old) {
-                if (wire != null) {
-                    wire.end();
-                }
-            } catch (IOException failure) {
-                LOG.debug("Failed to close a socket", failure);
-            }
+        switch (state) {
+            case New _, Closed _ -> {}
+            case Connecting connecting -> close(connecting.socket(), () -> {}, reason);
+            case Handshaking(SelectionKey key, Wire wire) -> close(key.channel(), wire::end, reason);
+            case Established(SelectionKey key, Wire wire, boolean _) -> close(key.channel(), wire::end, reason);
         }
-        closed = true;
+        state = new Closed(wasAccepted());
+    }
+
+    private void close(Channel socket, Closeable transport, String reason) {
+        LOG.debug("Connection to {} closed: {}", endpoint, reason);
+        try (socket) {
+            transport.close();
+        } catch (IOException failure) {
+            LOG.debug("Failed to close a socket", failure);
+        }
     }
 }
