@@ -27,16 +27,18 @@ use_utf8
 select_jars zookit-launchers zookit-shell zookit-client zookit-config zookit-relay zookit-subtree zookit-tree zookit-model zookit-wire zookit-tls zookit-sasl zookit-spi slf4j-api picocli \
   jline-reader jline-terminal jline-native zookit-export zookit-json jackson-core
 read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
-default_tool_flags
+inspect_user_flags
+java_command=("$JAVA" -Dslf4j.internal.verbosity=ERROR)
+add_tool_options
 if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
   # Made by zkArchive.sh, as that of the server.
-  tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "$quiet_class_archive")
+  java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "$quiet_class_archive")
 fi
 # With a person in front of it: lines are edited and completed, and much is deleted only after a question.
-! { [ -t 0 ] && [ -t 1 ]; } || tool_flags+=("-Dzookit.prompt=true")
+! { [ -t 0 ] && [ -t 1 ]; } || java_command+=("-Dzookit.prompt=true")
 # Control characters in data are escaped only for a terminal.
-if [ -t 1 ]; then tool_flags+=("-Dzookit.screen=true"); else tool_flags+=("-Dzookit.screen=false"); fi
-if [ -t 2 ]; then tool_flags+=("-Dzookit.terminal=true"); else tool_flags+=("-Dzookit.terminal=false"); fi
+if [ -t 1 ]; then java_command+=("-Dzookit.screen=true"); else java_command+=("-Dzookit.screen=false"); fi
+if [ -t 2 ]; then java_command+=("-Dzookit.terminal=true"); else java_command+=("-Dzookit.terminal=false"); fi
 # JLine calls native code for the terminal.
-tool_flags+=("--enable-native-access=ALL-UNNAMED")
-exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${tool_flags[@]}" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "$classpath" org.apache.zookeeper.ZooKeeperMain "$@"
+java_command+=("--enable-native-access=ALL-UNNAMED")
+exec "${java_command[@]}" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "$classpath" org.apache.zookeeper.ZooKeeperMain "$@"

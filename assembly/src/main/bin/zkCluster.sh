@@ -159,7 +159,8 @@ create_superuser() (
   ZOOBINDIR="$bin"
   . "$bin/zkEnv.sh" >&2 || exit
   select_jars zookit-launchers
-  "$JAVA" -cp "$classpath" org.apache.zookeeper.server.auth.DigestAuthenticationProvider "$credentials" | sed -n 's/^super:.*->//p' | grep .
+  "$JAVA" -XX:TieredStopAtLevel=1 -cp "$classpath" org.apache.zookeeper.server.auth.DigestAuthenticationProvider "$credentials" |
+    sed -n 's/^super:.*->//p' | grep .
 )
 
 has_plugin() {

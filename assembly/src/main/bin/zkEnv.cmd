@@ -15,6 +15,12 @@ set "ZOOJAVAVERSION=0"
 for /f "tokens=2 delims=.+- " %%v in ('call "%JAVA%" --full-version 2^>nul') do set "ZOOJAVAVERSION=%%v"
 if %ZOOJAVAVERSION% LSS 25 echo Error: Zookit needs Java 25 or later, but "%JAVA%" is older or missing. Install Java 25, and set JAVA_HOME to its directory. 1>&2
 if %ZOOJAVAVERSION% LSS 25 exit /b 1
+rem The workaround for JDK-8385993, if this Java has its option; zkEnv.sh explains it.
+set "ZOOWORKAROUND=-XX:+UnlockDiagnosticVMOptions -XX:-ReduceAllocationMerges"
+setlocal
+for %%v in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set "%%v="
+"%JAVA%" %ZOOWORKAROUND% -Xinternalversion >nul 2>&1
+endlocal & if errorlevel 1 set "ZOOWORKAROUND="
 set "ZOOLIBDIR=%ZOOKEEPER_PREFIX%\lib"
 rem The launchers come first, because a foreign jar may have classes of the same names.
 for %%j in ("%ZOOLIBDIR%\zookit-launchers-*.jar") do set "ZOOLAUNCHERS=%%~j"

@@ -519,6 +519,15 @@ check_footprint() {
   esac
 }
 
+# The optimizing compiler can read null or zero from a field that has a value (JDK-8385993). Adds the option that prevents this to java_command,
+# if this Java has it. With -Xinternalversion, Java only parses its options. Call after inspect_user_flags.
+add_compiler_workaround() {
+  local options=(-XX:+UnlockDiagnosticVMOptions -XX:-ReduceAllocationMerges)
+  if JAVA_TOOL_OPTIONS="" JDK_JAVA_OPTIONS="" _JAVA_OPTIONS="" "$JAVA" "${options[@]}" -Xinternalversion > /dev/null 2>&1 < /dev/null; then
+    user_sets ReduceAllocationMerges || java_command+=("${options[@]}")
+  fi
+}
+
 # Adds the default options of a long-running JVM to java_command. Call after inspect_user_flags.
 add_daemon_options() {
   check_footprint
@@ -529,6 +538,7 @@ add_daemon_options() {
   # By default the optimizing compiler inlines most of the request path into each of its callers. With less inlining it needs less CPU time,
   # so a process reaches full speed sooner.
   add_default_options @JIT_OPTIONS@
+  add_compiler_workaround
   # Netty's sampling of buffers to find leaks is for tests. Its events for Flight Recorder would delay every startup.
   local property
   for property in -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false; do
@@ -554,13 +564,12 @@ add_small_heap_options() {
   fi
 }
 
-# Fills tool_flags with the default options of a short-lived JVM. They precede user_flags, so that the user's options take precedence. Java
-# refuses to start with two collectors, so none is selected if the user's options select one or may do so through a file.
-default_tool_flags() {
-  tool_flags=(-Dslf4j.internal.verbosity=ERROR)
-  inspect_user_flags
-  user_sets TieredStopAtLevel || tool_flags+=(-XX:TieredStopAtLevel=1)
-  [ -n "$user_selects_collector" ] || tool_flags+=(-XX:+UseSerialGC)
+# Adds the default options of a short-lived JVM to java_command. Java refuses to start with two collectors, so none is selected if the user's
+# options select one or may do so through a file. Call after inspect_user_flags.
+add_tool_options() {
+  add_default_options -XX:TieredStopAtLevel=1
+  [[ "${all_user_flags[*]}" != *Tiered* ]] || add_compiler_workaround
+  [ -n "$user_selects_collector" ] || java_command+=(-XX:+UseSerialGC)
 }
 
 ZOOLIBDIR="${ZOOLIBDIR:-$ZOOKEEPER_PREFIX/lib}"

@@ -24,7 +24,7 @@ if defined LARGE set "HEAP_OPTIONS=-XX:+UseG1GC -XX:MaxNewSize=96m -XX:MaxGCPaus
 rem Options that shorten startup and warm-up; zkEnv.sh explains them.
 set "TUNING_OPTIONS=@JIT_OPTIONS@ -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false -XX:MaxHeapFreeRatio=100"
 rem From the class path, the launcher selects the modules itself, so lib may contain other jars.
-"%JAVA%" %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" -cp "%ZOOLAUNCHERS%;%ZOOLIBDIR%\*" org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
+"%JAVA%" %ZOOWORKAROUND% %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" -cp "%ZOOLAUNCHERS%;%ZOOLIBDIR%\*" org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
 exit /b %ERRORLEVEL%
 
 :unexpected

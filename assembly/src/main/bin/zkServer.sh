@@ -533,7 +533,7 @@ find_client_port() {
 }
 
 status() {
-  local classpath user_flags tool_flags
+  local classpath user_flags java_command=("$JAVA" -XX:-UsePerfData -Dslf4j.internal.verbosity=ERROR)
   select_jars zookit-launchers zookit-config zookit-wire zookit-model zookit-health zookit-client zookit-tls zookit-spi slf4j-api zookit-json jackson-core
   # These variables also hold the server's heap, agents and JMX port, so only the properties for TLS are taken from them.
   local flag properties=()
@@ -543,8 +543,9 @@ status() {
     case "$flag" in -Dzookeeper.* | -Djavax.net.* | -Djava.security.* | -Djava.net.*) properties+=("$flag") ;; esac
   done
   read_flags "${CLIENT_JVMFLAGS:-}"
-  default_tool_flags
-  "$JAVA" -XX:-UsePerfData "${tool_flags[@]}" "${user_flags[@]}" "${properties[@]}" -cp "$classpath" io.zookit.launchers.ServerStatusMain "$ZOOCFG"
+  inspect_user_flags
+  add_tool_options
+  "${java_command[@]}" "${user_flags[@]}" "${properties[@]}" -cp "$classpath" io.zookit.launchers.ServerStatusMain "$ZOOCFG"
 }
 
 print_command() {
@@ -638,7 +639,7 @@ case "$verb" in
     status
     ;;
   version)
-    "$JAVA" --module-path "$module_path" -m io.zookit.server/io.zookit.server.Main --version
+    "$JAVA" -XX:TieredStopAtLevel=1 --module-path "$module_path" -m io.zookit.server/io.zookit.server.Main --version
     ;;
   print-cmd)
     echo "Using config: $ZOOCFG" >&2

@@ -10,5 +10,5 @@ if "%~1"=="takeover" exit /b 2
 rem Java prints its warnings on standard output, which may carry a backup.
 set ZOOOUTPUT=
 if "%~1"=="backup" set ZOOOUTPUT=-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr
-"%JAVA%" %ZOOOUTPUT% %ZOOHEAP% -Dzookit.log.level=OFF -Dzookit.log.console=NONE "-Dlogback.configurationFile=%ZOOLOGBACK%" %CLIENT_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" "-Dzookit.config=%ZOOCFG%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT,io.zookit.tls,io.zookit.sasl --enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow -m io.zookit.cli/io.zookit.cli.Main %*
+"%JAVA%" %ZOOWORKAROUND% %ZOOOUTPUT% %ZOOHEAP% -Dzookit.log.level=OFF -Dzookit.log.console=NONE "-Dlogback.configurationFile=%ZOOLOGBACK%" %CLIENT_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" "-Dzookit.config=%ZOOCFG%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT,io.zookit.tls,io.zookit.sasl --enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow -m io.zookit.cli/io.zookit.cli.Main %*
 exit /b %ERRORLEVEL%

@@ -139,7 +139,6 @@ if [ "$1" = check-config ] && [ "${ZOO_FOOTPRINT:-}" = small ] && [ "$heap_megab
 fi
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
-tool_flags=()
 modules=(--module-path "$module_path" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl" --enable-native-access=io.zookit.kernel)
 main=("${modules[@]}" -m io.zookit.cli/io.zookit.cli.Main)
 # Returns whether the user's options set a class path, which use_class_path would replace, or refer to modules.
@@ -156,7 +155,7 @@ use_class_path() {
   local first_jars zookit_jars other_jars jar classpath
   # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
   if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$heap_megabytes" -lt 32000 ] && use_class_archive; then
-    tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "$quiet_class_archive")
+    java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "$quiet_class_archive")
   fi
   # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
   first_jars="" zookit_jars="" other_jars=""
@@ -175,22 +174,22 @@ case "$1" in
   # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
   # so they can run from the class path, which spares Java the resolution of modules. This affects only their speed.
   status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | settings | help | -h | --help)
-    default_tool_flags
+    add_tool_options
     user_sets_paths || use_class_path
     ;;
-  keys | plugin | resync) default_tool_flags ;;
+  keys | plugin | resync) add_tool_options ;;
   # These spend their time in system calls, in compression or in waiting for memory, so the optimizing compiler costs more than it saves.
   backup | restore)
-    default_tool_flags
+    add_tool_options
     user_sets_paths || use_class_path
     ;;
-  undelete | recover | export) default_tool_flags ;;
+  undelete | recover | export) add_tool_options ;;
+  *) add_compiler_workaround ;;
 esac
 # The operator's commands must not inherit the heap and the options of this tool's configuration.
 case "$1" in roll | takeover) SERVER_JVMFLAGS="$inherited_server_flags" ;; esac
 # What a tool has to say it prints; the log of the parts it uses would only repeat it.
 exec "${java_command[@]}" \
-  "${tool_flags[@]}" \
   "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider" \
   "-Dslf4j.internal.verbosity=ERROR" \
   "${user_flags[@]}" \
