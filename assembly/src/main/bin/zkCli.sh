@@ -30,10 +30,8 @@ read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 inspect_user_flags
 java_command=("$JAVA" -Dslf4j.internal.verbosity=ERROR)
 add_tool_options
-if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
-  # Made by zkArchive.sh, as that of the server.
-  java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "$quiet_class_archive")
-fi
+add_class_archive -XX:SharedArchiveFile client-classes.jsa
+[ "${ZK_CLIENT_HEAP:-}" = omit ] || java_command+=("-Xmx${ZK_CLIENT_HEAP:-256}m")
 # With a person in front of it: lines are edited and completed, and much is deleted only after a question.
 ! { [ -t 0 ] && [ -t 1 ]; } || java_command+=("-Dzookit.prompt=true")
 # Control characters in data are escaped only for a terminal.
@@ -41,4 +39,4 @@ if [ -t 1 ]; then java_command+=("-Dzookit.screen=true"); else java_command+=("-
 if [ -t 2 ]; then java_command+=("-Dzookit.terminal=true"); else java_command+=("-Dzookit.terminal=false"); fi
 # JLine calls native code for the terminal.
 java_command+=("--enable-native-access=ALL-UNNAMED")
-exec "${java_command[@]}" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "$classpath" org.apache.zookeeper.ZooKeeperMain "$@"
+exec "${java_command[@]}" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "$classpath" org.apache.zookeeper.ZooKeeperMain "$@"

@@ -9,6 +9,7 @@ if not defined ZOO_LOG_DIR set "ZOO_LOG_DIR=%ZOOKEEPER_PREFIX%\logs"
 set "ZOOHEAP=-XX:ErgoHeapSizeLimit=1000m -XX:MaxRAMPercentage=50 -XX:MinRAMPercentage=40"
 if defined ZK_SERVER_HEAP set "ZOOHEAP=-Xmx%ZK_SERVER_HEAP%m"
 if not defined ZK_SERVER_HEAP set "ZK_SERVER_HEAP=1000"
+if "%ZK_SERVER_HEAP%"=="omit" (set "ZOOHEAP=" & set "ZK_SERVER_HEAP=0")
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME:"=%\bin\java"
 set "ZOOJAVAVERSION=0"

@@ -8,7 +8,7 @@
 #   ZOO_LOG_FILE               the log's file name (zookeeper-<user>-server-<host>.log); with a path, its directory counts too
 #   ZOO_LOG4J_PROP             level and targets: INFO,CONSOLE,ROLLINGFILE
 #   JAVA_HOME                  the Java to use (otherwise that on the PATH; if older than 25, one in /usr/lib/jvm); runtime/ beside bin/ takes precedence
-#   ZK_SERVER_HEAP             heap of the server in MB (1000, or less if the memory is too small for that)
+#   ZK_SERVER_HEAP             heap of the server in MB (1000, or less if the memory is too small for that); omit leaves it to Java
 #   SERVER_JVMFLAGS, JVMFLAGS  further options for Java; a later one wins. One with a blank stands in quotes: -Dname='a value'
 #   CLASSPATH                  more jars for logging, such as an encoder that logback.xml names; they may lie in lib/ too
 #   ZOOLIBDIR, ZOOPLUGINDIR    lib/ and plugins/ when they are kept elsewhere
@@ -427,10 +427,26 @@ read_flags() {
   [ -z "$flag" ] || user_flags+=("$flag")
 }
 
+# Fills file_flags with the options in the file that the given option names. Fails for any other option, and if the file cannot be read.
+read_option_file() {
+  local file prefix="" user_flags
+  case "$1" in
+    @*) file="${1#@}" ;;
+    -XX:VMOptionsFile=*) file="${1#*=}" ;;
+    -XX:Flags=*) file="${1#*=}" prefix="-XX:" ;;
+    *) return 1 ;;
+  esac
+  [ -f "$file" ] && [ -r "$file" ] || return 1
+  # Java removes comments, and both kinds of quotes.
+  read_flags "$(sed -E "s/(^|[[:space:]])#.*//; s/(^|[[:space:]=])'([^'\"]*)'/\\1\"\\2\"/g" "$file")"
+  file_flags=("${user_flags[@]//\"/}")
+  file_flags=("${file_flags[@]/#/$prefix}")
+}
+
 # Examines user_flags and the variables that Java reads itself. Fills all_user_flags with all those options, and heap_megabytes with the maximum
 # heap, or with 0 if it is unknown. Sets user_initial_heap, user_selects_collector and user_tunes_collector if the options do that.
 inspect_user_flags() {
-  local flag heap=""
+  local flag file_flags heap=""
   user_initial_heap=""
   user_selects_collector=""
   user_tunes_collector=""
@@ -439,6 +455,7 @@ inspect_user_flags() {
   read -r -d '' -a all_user_flags <<< "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${user_flags[*]} ${_JAVA_OPTIONS:-}" || true
   for flag in "${all_user_flags[@]}"; do
     flag="${flag//[\"\']/}"
+    ! read_option_file "$flag" || all_user_flags+=("${file_flags[@]}")
     case "$flag" in
       -Xmx* | -mx*) heap="${flag#*mx}" ;;
       -XX:MaxHeapSize=*) heap="${flag#*=}" ;;
@@ -449,7 +466,6 @@ inspect_user_flags() {
       -Xmn* | -XX:*NewSize* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy*) user_tunes_collector=yes ;;
     esac
   done
-  add_options_of_files
   [[ "$heap" =~ ^([0-9]+)([kKmMgGtT]?)$ ]] || return 0
   heap_megabytes=$((10#${BASH_REMATCH[1]}))
   case "${BASH_REMATCH[2]}" in
@@ -458,24 +474,6 @@ inspect_user_flags() {
     [gG]) heap_megabytes=$((heap_megabytes << 10)) ;;
     [tT]) heap_megabytes=$((heap_megabytes << 20)) ;;
   esac
-}
-
-# Adds to all_user_flags the options in the files that it names.
-add_options_of_files() {
-  local flag file prefix words
-  for flag in "${all_user_flags[@]}"; do
-    flag="${flag//[\"\']/}"
-    case "$flag" in
-      @*) file="${flag#@}" prefix="" ;;
-      -XX:VMOptionsFile=*) file="${flag#*=}" prefix="" ;;
-      -XX:Flags=*) file="${flag#*=}" prefix="-XX:" ;;
-      *) continue ;;
-    esac
-    if [ -f "$file" ] && [ -r "$file" ]; then
-      read -r -d '' -a words <<< "$(sed 's/#.*//' "$file")" || true
-      all_user_flags+=("${words[@]/#/$prefix}")
-    fi
-  done
 }
 
 # Returns whether the user's options set the -XX option of this name. Call after inspect_user_flags.
@@ -494,9 +492,9 @@ add_default_options() {
 }
 
 # Adds the default heap to java_command, unless the user's options size the heap. The argument is its size in MB, which the JVM reduces to a share
-# of the container's or the machine's memory. The smaller share applies below 312 MB. Call after inspect_user_flags.
+# of the container's or the machine's memory. The smaller share applies below 312 MB. "omit" adds nothing. Call after inspect_user_flags.
 add_default_heap() {
-  if [ "$heap_megabytes" -eq 0 ] && ! user_sets MaxRAMPercentage; then
+  if [ "$1" != omit ] && [ "$heap_megabytes" -eq 0 ] && ! user_sets MaxRAMPercentage; then
     add_default_options "-XX:ErgoHeapSizeLimit=${1}m" -XX:MaxRAMPercentage=50 -XX:MinRAMPercentage=40
     heap_megabytes="$1"
   fi
@@ -506,6 +504,26 @@ add_default_heap() {
 # themselves; to have it ready for them would cost a tenth of the time of a start.
 starts_jmx() {
   [ "${JMXDISABLE:-false}" = false ] && { [ -n "${JMXPORT:-}" ] || [ "${JMXLOCALONLY:-true}" != true ]; }
+}
+
+# JMX as asked for by JMXDISABLE, JMXLOCALONLY, JMXPORT, JMXAUTH, JMXSSL and JMXHOSTNAME.
+build_jmx_flags() {
+  jmx_flags=()
+  starts_jmx || return 0
+  jmx_flags+=("-Dcom.sun.management.jmxremote")
+  if [ -z "${JMXPORT:-}" ]; then
+    jmx_flags+=("-Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY")
+    return
+  fi
+  echo "ZooKeeper remote JMX Port set to $JMXPORT, authenticate ${JMXAUTH:-false}, ssl ${JMXSSL:-false}" >&2
+  jmx_flags+=(
+    "-Dcom.sun.management.jmxremote.port=$JMXPORT"
+    "-Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false}"
+    "-Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}"
+  )
+  if [ -n "${JMXHOSTNAME:-}" ]; then
+    jmx_flags+=("-Djava.rmi.server.hostname=$JMXHOSTNAME")
+  fi
 }
 
 # Exits if ZOO_FOOTPRINT has an unknown value.
@@ -579,7 +597,9 @@ ZOO_LOG4J_PROP="${ZOO_LOG4J_PROP:-INFO,CONSOLE,ROLLINGFILE}"
 ZOO_DEFAULT_HEAP="${ZOO_DEFAULT_HEAP:-1000}"
 # A script that calls add_default_heap sets fits_heap. Any other gets the fixed default, as in ZooKeeper.
 [ -n "${fits_heap:-}" ] || ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-$ZOO_DEFAULT_HEAP}"
-SERVER_JVMFLAGS="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }${SERVER_JVMFLAGS:-}"
+default_heap="$ZOO_DEFAULT_HEAP" heap_option="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }"
+[ "${ZK_SERVER_HEAP:-}" != omit ] || default_heap=omit heap_option=""
+SERVER_JVMFLAGS="$heap_option${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
 
 # Fills own_jars and module_path with the distribution's jars in lib/, and foreign_path with those that the user has added. These need not be
@@ -623,33 +643,34 @@ select_jars() {
   done
 }
 
-# The last line of the server's archive, which names the jars that it was built from. The JVM accepts an archive from a copy of the jars, but its
-# classes then keep their old location, and sealed packages fail to load.
-class_archive_trailer="archive of $ZOOLIBDIR and $ZOOPLUGINDIR"
-is_class_archive_from_here() {
-  tail -c 8192 "$ZOOKEEPER_PREFIX/classes.jsa" 2> /dev/null | LC_ALL=C grep -qaxF "$class_archive_trailer"
-}
-
+# A text file with the origin and the checksum of each class archive. The patterns that exclude the archives from a copy match its name too.
+class_archive_index="$ZOOKEEPER_PREFIX/index-of-classes.jsa"
+# The JVM accepts an archive from a copy of the jars, but its classes then keep their old location, and sealed packages fail to load.
+class_archive_origin="archive of $ZOOLIBDIR for Java ${java_release:-}"
 # Java would log each reason for ignoring an archive on standard output.
 quiet_class_archive='-Xlog:cds*=off,aot*=off'
 
-# Returns whether the server's archive should be used. A JVM that rejects the archive does not fall back to the JDK's own,
-# so an archive is skipped if it is older than a jar, or if its header names another Java release.
-use_class_archive() {
-  local archive="$ZOOKEEPER_PREFIX/classes.jsa" jar
-  [ -f "$archive" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ] || return 1
+# Returns whether the given archive is the one that zkArchive.sh has built for this installation and Java. A damaged archive crashes Java.
+# -XX:+VerifySharedSpaces is ten times slower than cksum, and Java still exits if the damage is among the objects of a linked cache.
+is_class_archive_valid() {
+  local index entry="[${1##*/}] $class_archive_origin:"
+  [ -r "$1" ] && [ -r "$class_archive_index" ] || return 1
+  read -r -d '' index < "$class_archive_index"
+  [[ "$index" == *"$entry"* ]] || return 1
+  [[ "$index" != *"$entry $(cksum < "$1");"* ]] || return 0
+  echo "WARNING: $1 is damaged, so it is not used. zkArchive.sh or \"zkServer.sh start\" rebuilds it." >&2
+  return 1
+}
+
+# Adds a class archive to java_command, or fails. Arguments: the option, and the file's name. A JVM that rejects an archive does not fall back
+# to the JDK's own, so an archive is also skipped if it is older than a jar.
+add_class_archive() {
+  local archive="$ZOOKEEPER_PREFIX/$2" jar
+  [ "${ZOO_CLASS_ARCHIVE:-}" != none ] || return 1
   for jar in "$ZOOLIBDIR"/*.jar; do
     [ ! "$jar" -nt "$archive" ] || return 1
   done
-  is_class_archive_from_here && LC_ALL=C grep -qaF "VM ($java_release" "$archive" 2> /dev/null
-}
-
-# Returns whether Java would accept a cache of linked classes, which requires the server's default modules and an empty class path. Agents and JMX add
-# modules. Call after inspect_user_flags.
-accepts_linked_classes() {
-  local agents='-javaagent|-agent(lib|path)|-Xrun|-Dcom\.sun\.management|-XX:StartFlightRecording'
-  local modules='--(add-|patch-module|limit-modules|upgrade-module-path|enable-native-access)|-Xbootclasspath|-Djava\.system\.class\.loader'
-  ! starts_jmx && [ -z "$ZOO_LOGGING_CLASSPATH$foreign_path" ] && [[ ! "${all_user_flags[*]}" =~ $agents|$modules ]]
+  is_class_archive_valid "$archive" && java_command+=("$1=$archive" "$quiet_class_archive")
 }
 
 # The server runs from its module path, and uses the caller's CLASSPATH only for logging. The new CLASSPATH is for scripts that source this file

@@ -266,10 +266,22 @@ add_large_heap_options() {
   esac
 }
 
-# Java refuses to start with an AOT cache and an option for another archive, or if the old generation is too small for the cache's objects.
-conflicts_with_aot_cache() {
+# Adds an AOT cache of zkArchive.sh to java_command. The JVM validates it further, and runs without it if it does not match.
+add_aot_cache() {
   local archives='AOT|Shared(Archive|ClassList)File|DumpLoadedClassList|ArchiveClassesAtExit|RecordDynamicDumpInfo'
-  [[ "${all_user_flags[*]}" =~ -Xshare:|-Xmn|-XX:[+-]?($archives|(Max)?NewSize) ]]
+  local agents='-javaagent|-agent(lib|path)|-Xrun|-Dcom\.sun\.management|-XX:StartFlightRecording'
+  local modules='--(add-|patch-module|limit-modules|upgrade-module-path|enable-native-access)|-Xbootclasspath|-Djava\.system\.class\.loader'
+  # Java refuses to start with an AOT cache and an option for another archive, or if the old generation is too small for the cache's objects.
+  [[ ! "${all_user_flags[*]}" =~ -Xshare:|-Xmn|-XX:[+-]?($archives|(Max)?NewSize) ]] || return 0
+  # A cache of linked classes requires the default modules and an empty class path. Agents and JMX add modules.
+  if starts_jmx || [[ -n "$logging_path" || "${all_user_flags[*]}" =~ $agents|$modules ]] || ! add_class_archive -XX:AOTCache linked-classes.jsa; then
+    add_class_archive -XX:AOTCache classes.jsa || return 0
+  fi
+  # Java 25 postpones the optimization of methods that were not hot in the recorded run. Later releases do not have these options.
+  if [ "${java_release%%.*}" = 25 ]; then
+    java_command+=(-XX:+UnlockDiagnosticVMOptions)
+    add_default_options -XX:Tier{0,2}ProfileDelayFactor=1
+  fi
 }
 
 # Fills java_command with everything but the redirections.
@@ -299,22 +311,12 @@ build_java_command() {
   inspect_user_flags
   # Java does not overwrite a heap dump, so with a fixed name the restarts of a service manager leave only the first.
   [ "$verb" != start-foreground ] || add_default_options -XX:HeapDumpPath=zookit.hprof
-  add_default_heap "$ZOO_DEFAULT_HEAP"
+  add_default_heap "$default_heap"
   add_daemon_options
   # After the startup, the heap does not shrink, because clients would wait for the page faults when it grows again.
   add_default_options -XX:MaxHeapFreeRatio=100
   add_heap_options
-  if ! conflicts_with_aot_cache && use_class_archive; then
-    # Built by zkArchive.sh. The JVM validates it further, and runs without it if it does not match.
-    local cache="$ZOOKEEPER_PREFIX/linked-classes.jsa"
-    [ -f "$cache" ] && [ -z "$logging_path" ] && accepts_linked_classes || cache="$ZOOKEEPER_PREFIX/classes.jsa"
-    java_command+=("-XX:AOTCache=$cache" "$quiet_class_archive")
-    # Java 25 postpones the optimization of methods that were not hot in the recorded run. Later releases do not have these options.
-    if [ "${java_release%%.*}" = 25 ]; then
-      java_command+=(-XX:+UnlockDiagnosticVMOptions)
-      add_default_options -XX:Tier{0,2}ProfileDelayFactor=1
-    fi
-  fi
+  add_aot_cache
   # Libraries in plugins use native code and sun.misc.Unsafe, about which Java would warn. The kernel passes native access on to the plugins.
   java_command+=(--enable-native-access=io.zookit.kernel --sun-misc-unsafe-memory-access=allow)
   if [ -n "$logging_path" ]; then
@@ -338,26 +340,6 @@ build_java_command() {
     # By this name ps, pgrep and jps find a ZooKeeper server.
     -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain
   )
-}
-
-# JMX as asked for by JMXDISABLE, JMXLOCALONLY, JMXPORT, JMXAUTH, JMXSSL and JMXHOSTNAME.
-build_jmx_flags() {
-  jmx_flags=()
-  starts_jmx || return 0
-  jmx_flags+=("-Dcom.sun.management.jmxremote")
-  if [ -z "${JMXPORT:-}" ]; then
-    jmx_flags+=("-Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY")
-    return
-  fi
-  echo "ZooKeeper remote JMX Port set to $JMXPORT, authenticate ${JMXAUTH:-false}, ssl ${JMXSSL:-false}" >&2
-  jmx_flags+=(
-    "-Dcom.sun.management.jmxremote.port=$JMXPORT"
-    "-Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false}"
-    "-Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}"
-  )
-  if [ -n "${JMXHOSTNAME:-}" ]; then
-    jmx_flags+=("-Djava.rmi.server.hostname=$JMXHOSTNAME")
-  fi
 }
 
 # One start at a time: a second one would write its own number over that of the first, and remove the pid file when it fails.
@@ -394,8 +376,8 @@ start() {
   client_port_answers && port_taken=yes
   (
     # A service manager expects one daemon, so the archive is built by a child of the server. Ignoring SIGCHLD keeps it from becoming a zombie.
-    if needs_class_archive; then
-      build_class_archive > /dev/null 2>&1 &
+    if [ "${ZOO_CLASS_ARCHIVE:-}" != none ] && [ -w "$ZOOKEEPER_PREFIX" ]; then
+      { needs_class_archives && build_class_archives; } > /dev/null 2>&1 &
       trap '' CHLD
     fi
     # The server stays in the caller's process group, which receives Ctrl-C. Bash ignores SIGINT for a background command, but not after exec.
@@ -420,25 +402,23 @@ start() {
   fi
 }
 
-# Returns whether a class archive can be built, and is missing for this path or older than Java or a jar.
-needs_class_archive() {
-  local archive="$ZOOKEEPER_PREFIX/classes.jsa" java
-  if [ "${ZOO_CLASS_ARCHIVE:-}" = none ] || [ ! -w "$ZOOKEEPER_PREFIX" ]; then
-    return 1
-  fi
+# Returns whether the class archives are missing for this path, damaged, or older than Java or a jar.
+needs_class_archives() {
+  local archive java
+  for archive in "$ZOOKEEPER_PREFIX"/{,linked-,client-,tool-}classes.jsa; do
+    [ ! -e "$archive" ] || is_class_archive_valid "$archive" || return 0
+  done
   java="$(readlink -f "$JAVA" 2> /dev/null || echo "$JAVA")"
-  ! is_class_archive_from_here || [ -n "$(find "$java" "$ZOOLIBDIR" -cnewer "$archive" 2> /dev/null | head -n 1)" ]
+  [ ! -f "$ZOOKEEPER_PREFIX/classes.jsa" ] || [ -n "$(find "$java" "$ZOOLIBDIR" -cnewer "$class_archive_index" | head -n 1)" ]
 }
 
-# Waits until the start has succeeded, and then builds the archive at the lowest priority.
-build_class_archive() {
+# Waits until the start has succeeded, and then builds the archives at the lowest priority.
+build_class_archives() {
   trap '' HUP
   while [ -e "$ZOOPIDFILE.start" ] && kill -0 $$; do
     sleep 0.2
   done
-  if server_lives; then
-    ZOOCFG="$(CDPATH= cd "$(dirname "$ZOOCFG")" && pwd)/${ZOOCFG##*/}" exec nice -n 19 "$ZOOBINDIR/zkArchive.sh" --config "$ZOOCFGDIR"
-  fi
+  ! server_lives || exec nice -n 19 "$ZOOBINDIR/zkArchive.sh" --config "$ZOOCFGDIR"
 }
 
 # True when the process lives on for a second and then until its port answers, or for ten seconds: a wrong configuration shows
@@ -562,6 +542,7 @@ case "$verb" in
     add_debian_properties
     name_unread_environment "$ZOOCFG"
     require_settings
+    build_jmx_flags
     ;;
 esac
 case "$verb" in
@@ -599,10 +580,9 @@ case "$verb:$ZOOCFG" in
     echo "The sample configuration is used: copy it to $(dirname "$ZOOCFG")/zoo.cfg to customize it." >&2
     ;;
 esac
+case "$verb" in start | stop | restart | status | print-cmd) echo "Using config: $ZOOCFG" >&2 ;; esac
 case "$verb" in
   start)
-    echo "Using config: $ZOOCFG" >&2
-    build_jmx_flags
     start
     ;;
   start-foreground)
@@ -611,7 +591,6 @@ case "$verb" in
       printf '<6>' >&2
     fi
     echo "Using config: $ZOOCFG" >&2
-    build_jmx_flags
     prepare_directories
     refuse_running_zookeeper
     build_java_command
@@ -622,12 +601,9 @@ case "$verb" in
     fi
     ;;
   stop)
-    echo "Using config: $ZOOCFG" >&2
     stop
     ;;
   restart)
-    echo "Using config: $ZOOCFG" >&2
-    build_jmx_flags
     check_footprint
     stop || exit
     create_sample_directory
@@ -635,15 +611,12 @@ case "$verb" in
     start
     ;;
   status)
-    echo "Using config: $ZOOCFG" >&2
     status
     ;;
   version)
     "$JAVA" -XX:TieredStopAtLevel=1 --module-path "$module_path" -m io.zookit.server/io.zookit.server.Main --version
     ;;
   print-cmd)
-    echo "Using config: $ZOOCFG" >&2
-    build_jmx_flags
     print_command
     ;;
   *)

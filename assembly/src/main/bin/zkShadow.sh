@@ -54,7 +54,7 @@ umask 077
 export ZOOCFG=zoo.cfg ZOO_LOG_DIR="$directory/logs"
 
 # Prints the system properties that a server with the member's configuration directory would get, one per line.
-# The heap size becomes limits.heapBytes. Prints nothing if some may be missing.
+# The heap size becomes limits.heapBytes, which is 0 if Java chooses it. Prints nothing if some may be missing.
 member_properties() (
   SERVER_JVMFLAGS="$member_server_flags" JVMFLAGS="$member_flags" unread_environment="" lost_settings="" server_property=""
   ZOOBINDIR="$bin" ZOOCFGDIR="${member_directory:-/dev/null}" user_flags=() all_user_flags=() heap_megabytes=0
@@ -66,7 +66,7 @@ member_properties() (
   [ -z "$unread_environment$lost_settings" ] || exit
   read_flags "$SERVER_JVMFLAGS $JVMFLAGS"
   inspect_user_flags
-  echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes > 0 ? heap_megabytes << 20 : 1024))"
+  echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes << 20))"
   # all_user_flags is split at every blank, so the options that contain one follow it.
   {
     printf '%s\n' "${all_user_flags[@]}" | tr -d "\"'"

@@ -45,16 +45,11 @@ is_memory_flag() {
 }
 # Like read_flags, but replaces the name of a readable file of options with its options.
 read_flags_and_files() {
-  local flag file expanded=()
+  local flag file_flags expanded=()
   read_flags "$1"
   for flag in "${user_flags[@]}"; do
-    case "$flag" in @*) file="${flag#@}" ;; -XX:VMOptionsFile=*) file="${flag#*=}" ;; *) file="" ;; esac
-    if [ -f "$file" ] && [ -r "$file" ]; then
-      read_flags "$(sed -E 's/(^|[[:space:]])#.*//' "$file")"
-      expanded+=("${user_flags[@]//\"/}")
-    else
-      expanded+=("$flag")
-    fi
+    read_option_file "$flag" || file_flags=("$flag")
+    expanded+=("${file_flags[@]}")
   done
   user_flags=("${expanded[@]}")
 }
@@ -82,61 +77,100 @@ check_log_directory() {
   done
   [ -d "$existing" ] && [ -w "$existing" ] || reject_server "this user cannot create ZOO_LOG_DIR=$ZOO_LOG_DIR"
 }
-# With -Xinternalversion, Java only parses the options. It gets no log files, because it would rotate those of the running server.
-check_server_options() {
-  local flag options=() report file selection
-  check_footprint
-  [ -z "${ZOO_LOG_DIR:-}" ] || check_log_directory
-  read_flags_and_files "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
+# Returns whether an option would take a port, a file or the memory of a running server.
+takes_server_resources() {
+  case "$1" in
+    -Dcom.sun.management.* | -javaagent:* | -agentlib:* | -agentpath:* | -Xrun* | -XX:+AlwaysPreTouch | -XX:+UseLargePages | -XX:AllocateHeapAt=*) ;;
+    -Xlog* | -XX:+Log* | -XX:StartFlightRecording* | -XX:*PerfDataSave* | -XX:ArchiveClassesAtExit=* | -XX:DumpLoadedClassList=* | -XX:AOT*) ;;
+    *) return 1 ;;
+  esac
+}
+# Removes those options from user_flags, and the ones that would write into the tool's output.
+drop_server_flags() {
+  local flag kept=()
+  for flag in "${user_flags[@]}"; do
+    takes_server_resources "$flag" || [[ "$flag" == -verbose:* || "$flag" == -XX:+PrintGC* ]] || kept+=("$flag")
+  done
+  user_flags=("${kept[@]}")
+}
+# Replaces those options in user_flags with harmless ones that fail for the same reasons. An agent cannot be tried, because it may open any port.
+adapt_flags_to_trial() {
+  local flag kept=() file selection decorators settings jmx=-Dcom.sun.management.jmxremote
   for flag in "${user_flags[@]}"; do
     case "$flag" in
       -javaagent:* | -agentpath:*)
-        file="${flag#*:}"
-        file="${file%%=*}"
+        file="${flag#*:}" file="${file%%=*}"
         [ -f "$file" ] && [ -r "$file" ] || reject_server "the agent $file does not exist, or this user cannot read it"
         ;;
       -Xloggc:*) check_jvm_log "${flag#*:}" ;;
-      -Xlog:*:*)
-        IFS=: read -r _ selection file _ <<< "$flag"
-        options+=("-Xlog:$selection")
+      -Xlog:*)
+        IFS=: read -r _ selection file decorators settings <<< "$flag"
+        [ -z "$decorators$settings" ] || selection+=":/dev/null:$decorators:${settings:+$settings,}filecount=0"
+        kept+=("-Xlog:$selection")
         check_jvm_log "$file"
         ;;
-      -[XD]* | -d64 | @*) options+=("$flag") ;;
+      -Dcom.sun.management.*)
+        kept+=("$flag" "$jmx".{rmi,local}.port=0 "$jmx.host=127.0.0.1" "$jmx.local.only=true")
+        [[ "$flag" != *.config.file=* ]] || flag="$jmx.port=$(property "${jmx#-D}.port" "${flag#*=}")"
+        [[ "$flag" != "$jmx".port=[0-9]* ]] || kept+=("$jmx.port=0")
+        ;;
+      # ZGC occupies its initial heap at once. Its substitute conflicts with a second collector too.
+      -XX:?UseZGC) kept+=(-XX:+UnlockExperimentalVMOptions "${flag/Z/Epsilon}") ;;
+      *) takes_server_resources "$flag" || kept+=("$flag") ;;
     esac
   done
-  if ! report="$("$JAVA" "${options[@]}" -Xinternalversion 2>&1)"; then
-    echo "$report"
-    reject_server "Java rejects an option of SERVER_JVMFLAGS or JVMFLAGS"
-  fi
+  user_flags=("${kept[@]}")
 }
-[ "$1" != check-config ] || check_server_options
+# Applies one of these two functions to the variables that Java reads itself.
+filter_java_variables() {
+  local name flag user_flags
+  for name in ${JAVA_TOOL_OPTIONS:+JAVA_TOOL_OPTIONS} ${JDK_JAVA_OPTIONS:+JDK_JAVA_OPTIONS} ${_JAVA_OPTIONS:+_JAVA_OPTIONS}; do
+    read_flags_and_files "${!name}"
+    "$1"
+    export "$name="
+    for flag in "${user_flags[@]}"; do
+      case "$flag" in *\'*[[:space:]]* | *[[:space:]]*\'*) flag="\"$flag\"" ;; *[[:space:]]*) flag="'$flag'" ;; esac
+      export "$name=${!name} $flag"
+    done
+  done
+}
+# With --dry-run, Java creates the server's JVM and loads its main class, but does not run it.
+check_server_options() (
+  [ -z "${ZOO_LOG_DIR:-}" ] || check_log_directory
+  build_jmx_flags 2> /dev/null
+  read_flags_and_files "${jmx_flags[*]} $SERVER_JVMFLAGS ${JVMFLAGS:-}"
+  inspect_user_flags
+  add_default_heap "$default_heap"
+  add_daemon_options
+  adapt_flags_to_trial
+  filter_java_variables adapt_flags_to_trial
+  report="$("${java_command[@]}" --dry-run "${user_flags[@]}" -XX:ErrorFile=/dev/null --module-path "$module_path" --add-modules ALL-DEFAULT \
+    -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain 2>&1)" && return
+  echo "$report"
+  reject_server "Java rejects its options. Check SERVER_JVMFLAGS, JVMFLAGS, and the variables for the heap and JMX"
+)
 if [ "$1" = check-config ]; then
-  flags=(${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false})
+  check_server_options || exit
+  filter_java_variables drop_server_flags
+  flags=(${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false} ${unread_environment:+-Dzookit.unreadEnvironment=true})
   read_flags_and_files "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do
     if [[ "$flag" =~ ^$server_property ]] || is_memory_flag "$flag"; then flags+=("$flag"); fi
   done
-  [ -z "$unread_environment" ] || flags+=(-Dzookit.unreadEnvironment=true)
+  read_flags_and_files "${JVMFLAGS:-}"
 else
-  read_flags "${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m} ${CLIENT_JVMFLAGS:-}"
+  read_flags "$heap_option${CLIENT_JVMFLAGS:-}"
   flags=("${user_flags[@]}")
+  read_flags "${JVMFLAGS:-}"
 fi
-read_flags "${JVMFLAGS:-}"
-for flag in "${user_flags[@]}"; do
-  case "$flag" in
-    # These would take the ports and the memory of a running server.
-    -Dcom.sun.management.* | -javaagent:* | -agentlib:jdwp* | -XX:+AlwaysPreTouch) ;;
-    # These would rotate its GC log, or write into the tool's output.
-    -verbose:* | -Xlog* | -XX:+PrintGC*) ;;
-    *) flags+=("$flag") ;;
-  esac
-done
-user_flags=("${flags[@]}")
+drop_server_flags
+user_flags=("${flags[@]}" "${user_flags[@]}")
 inspect_user_flags
-add_default_heap "$ZOO_DEFAULT_HEAP"
+add_default_heap "$default_heap"
 if [ "$1" = check-config ] && [ "${ZOO_FOOTPRINT:-}" = small ] && [ "$heap_megabytes" -lt 4000 ]; then
   add_small_heap_options serial
 fi
+[[ "$1" != check-config || "${all_user_flags[*]}" != *-XX:+UseZGC* ]] || user_flags+=(-Xms8m)
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
 modules=(--module-path "$module_path" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl" --enable-native-access=io.zookit.kernel)
@@ -153,10 +187,8 @@ user_sets_paths() {
 }
 use_class_path() {
   local first_jars zookit_jars other_jars jar classpath
-  # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
-  if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$heap_megabytes" -lt 32000 ] && use_class_archive; then
-    java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "$quiet_class_archive")
-  fi
+  # zkArchive.sh builds this archive for a heap that is small enough for compressed references.
+  [ "$heap_megabytes" -ge 32000 ] || add_class_archive -XX:SharedArchiveFile tool-classes.jsa
   # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
   first_jars="" zookit_jars="" other_jars=""
   for jar in "${own_jars[@]}"; do
@@ -171,19 +203,13 @@ use_class_path() {
   main=(-cp "${classpath#:}" io.zookit.cli.Main)
 }
 case "$1" in
-  # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
-  # so they can run from the class path, which spares Java the resolution of modules. This affects only their speed.
-  status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | settings | help | -h | --help)
+  # These commands process little data, or spend their time in system calls and compression, so they are faster without the optimizing compiler
+  # and a concurrent collector. The first ones load no plugins, so they can run from the class path, which spares Java the resolution of modules.
+  status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | settings | backup | restore | help | -h | --help)
     add_tool_options
     user_sets_paths || use_class_path
     ;;
-  keys | plugin | resync) add_tool_options ;;
-  # These spend their time in system calls, in compression or in waiting for memory, so the optimizing compiler costs more than it saves.
-  backup | restore)
-    add_tool_options
-    user_sets_paths || use_class_path
-    ;;
-  undelete | recover | export) add_tool_options ;;
+  keys | plugin | resync | undelete | recover | export) add_tool_options ;;
   *) add_compiler_workaround ;;
 esac
 # The operator's commands must not inherit the heap and the options of this tool's configuration.

@@ -14,7 +14,6 @@ import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
@@ -133,7 +132,9 @@ class ClassArchiveIT {
         // In a copy, the archived classes would keep their old location, and Logback's sealed packages would fail to
         // load.
         Distribution copy = kit.copyTo(directory.resolve("copy"));
-        Files.copy(archive, copy.directory().resolve("classes.jsa"), StandardCopyOption.REPLACE_EXISTING);
+        Path index = kit.directory().resolve("index-of-classes.jsa");
+        Files.copy(archive, copy.directory().resolve(archive.getFileName()));
+        Files.copy(index, copy.directory().resolve(index.getFileName()));
         assertFalse(usesArchive(copy));
 
         // The JVM would reject an outdated archive and then run without the JDK's default archive too.
@@ -148,37 +149,10 @@ class ClassArchiveIT {
         assertFalse(usesArchive(kit));
         Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
         assertTrue(usesArchive(kit));
-        Files.delete(archive);
-        Files.writeString(
-                archive,
-                "OpenJDK 64-Bit Server VM (11.0.2+9)\narchive of %1$s/lib and %1$s/plugins\n"
-                        .formatted(kit.directory().toRealPath()));
+        String entries = Files.readString(index);
+        Files.delete(index);
+        Files.writeString(index, entries.replaceAll("for Java [0-9.]+", "for Java 11.0.2"));
         assertFalse(usesArchive(kit));
-    }
-
-    /** Java would run a cached class after its jar has been replaced, and cannot cache a class path with a directory. */
-    @Test
-    void theArchiveHasNoClassesOfTheClassPath() throws Exception {
-        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        ZooCfg.write(directory, Ports.free());
-        Path jar = directory.resolve("listener.jar");
-        writeStatusListener(kit, jar, "original listener");
-        Files.writeString(directory.resolve("java.env"), """
-                CLASSPATH=%s
-                JVMFLAGS='-cp %s -Dlogback.statusListenerClass=Listener'
-                """.formatted(directory, jar));
-        try (Running archive = startArchiving(kit)) {
-            assertEquals(0, archive.exitCode(Running.PATIENCE.multipliedBy(5)), archive::text);
-        }
-
-        writeStatusListener(kit, jar, "replaced listener");
-        Path loaded = directory.resolve("loaded");
-        try (Running server =
-                run(kit, Map.of("SERVER_JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
-            server.awaitLine(Member.READY);
-            assertTrue(server.text().contains("replaced listener"), server::text);
-        }
-        assertArchived(loaded, "io.zookit.server.ZookitServer ");
     }
 
     private void writeStatusListener(Distribution kit, Path jar, String message) throws Exception {
@@ -196,7 +170,7 @@ class ClassArchiveIT {
     void anInterruptedScriptStopsTheTrainingServer() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         ZooCfg.write(directory, Ports.free());
-        try (Running archive = startArchiving(kit)) {
+        try (Running archive = startArchiving(kit, Map.of())) {
             Waiting.until(() -> trainingServer(archive).isPresent(), archive::text);
             ProcessHandle server = trainingServer(archive).orElseThrow();
             try {
@@ -216,51 +190,70 @@ class ClassArchiveIT {
                 .findFirst();
     }
 
-    private Running startArchiving(Distribution kit) {
+    private Running startArchiving(Distribution kit, Map<String, String> environment) {
         return Running.start(
-                directory, Map.of(), List.of(kit.directory() + "/bin/zkArchive.sh", "--config", directory.toString()));
+                directory,
+                environment,
+                List.of(kit.directory() + "/bin/zkArchive.sh", "--config", directory.toString()));
     }
 
-    /** The session plugin ends the startup early, with a list of all selected plugins that are missing. */
+    /** Java would run a cached class after its jar has been replaced, and cannot cache a class path with a directory. */
     @Test
-    void theTrainingServerOmitsPluginsThatMayWriteElsewhere() throws Exception {
+    void theTrainingServerHasNoSettingPluginOrClassPathOfTheUser() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        ZooCfg.write(
-                directory,
-                Ports.free(),
-                "plugin.session=retained",
-                "plugin.storage=omitted",
-                "plugin.storageWrappers omitted-wrapper",
-                "plugin.consensus=omitted",
-                "plugin.management=omitted");
-        try (Running archive = Running.start(
-                directory,
-                Map.of("JVMFLAGS", "-Dzookeeper.plugin.metrics=omitted"),
-                List.of(kit.directory().resolve("bin/zkArchive.sh").toString(), "--config", directory.toString()))) {
-            assertEquals(1, archive.exitCode(), archive::text);
-            List<String> missing = archive.text()
-                    .lines()
-                    .filter(line -> line.contains("Installed for"))
-                    .toList();
-            assertEquals(1, missing.size(), archive::text);
-            assertTrue(missing.get(0).contains("plugin.session=retained"), archive::text);
+        Path production = Files.createDirectory(directory.resolve("production"));
+        ZooCfg.write(directory, Ports.free(), "plugin.session=missing", "audit.enable=true");
+        Files.writeString(Files.createDirectory(kit.plugins().resolve("own")).resolve("own.jar"), "not a jar");
+        Files.writeString(kit.directory().resolve("conf/logback.xml"), """
+                <configuration>
+                  <appender name="FILE" class="ch.qos.logback.core.FileAppender">
+                    <file>%s/server.log</file>
+                    <encoder><pattern>%%m%%n</pattern></encoder>
+                  </appender>
+                  <root level="INFO"><appender-ref ref="FILE"/></root>
+                </configuration>
+                """.formatted(production));
+        Path jar = directory.resolve("listener.jar");
+        writeStatusListener(kit, jar, "original listener");
+        Files.writeString(directory.resolve("java.env"), """
+                export CLASSPATH=%s
+                export JVMFLAGS='-cp %s -Dlogback.statusListenerClass=Listener -XX:+UseCompactObjectHeaders'
+                """.formatted(directory, jar));
+        Map<String, String> environment = Map.of(
+                "SERVER_JVMFLAGS",
+                "-Dzookeeper.snapCount=invalid",
+                "JAVA_TOOL_OPTIONS",
+                "-Xlog:gc:file=" + production.resolve("gc.log"));
+        try (Running archive = startArchiving(kit, environment)) {
+            assertEquals(0, archive.exitCode(Running.PATIENCE.multipliedBy(5)), archive::text);
         }
+        assertEquals(List.of(), List.of(production.toFile().list()));
+
+        Distribution.delete(kit.plugins().resolve("own"));
+        Files.delete(kit.directory().resolve("conf/logback.xml"));
+        Distribution.copy(
+                Distribution.built().directory().resolve("conf/logback.xml"),
+                kit.directory().resolve("conf/logback.xml"));
+        ZooCfg.write(directory, Ports.free());
+        writeStatusListener(kit, jar, "replaced listener");
+        Path loaded = directory.resolve("loaded");
+        try (Running server =
+                run(kit, Map.of("SERVER_JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
+            server.awaitLine(Member.READY);
+            assertTrue(server.text().contains("replaced listener"), server::text);
+        }
+        // Java would have rejected an archive with the other layout of objects.
+        assertArchived(loaded, "io.zookit.server.ZookitServer ");
     }
 
     @Test
     void theTrainingServerNeedsOneOfTheStandardStorages() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        ZooCfg.write(directory, Ports.free(), "plugin.session=missing", "plugin.storage=own");
-        List<String> command = List.of(kit.directory() + "/bin/zkArchive.sh", "--config", directory.toString());
-        Distribution.delete(kit.plugins().resolve("storage-mapdb"));
-        String text = ToolRun.of(directory, Map.of(), command)
-                .expect(1, "plugin.session=missing")
-                .text();
-        assertFalse(text.contains("Installed for storage"), text);
-
-        Distribution.delete(kit.plugins().resolve("storage-files"));
-        Distribution.delete(kit.plugins().resolve("storage-memory"));
-        ToolRun.of(directory, Map.of(), command).expect(1, "lacks a standard storage");
+        for (String storage : List.of("mapdb", "files", "memory")) {
+            Distribution.delete(kit.plugins().resolve("storage-" + storage));
+        }
+        ToolRun.of(directory, Map.of(), List.of(kit.directory() + "/bin/zkArchive.sh"))
+                .expect(1, "lacks a standard storage");
     }
 
     /** These options overlap with those for the archive, make Java reject it, or would stop a startup that uses it. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ class CollectorOptionsIT {
     private static final String SMALL_START = "-XX:InitialHeapSize=" + (32 << 20) + " ";
     private static final String SERIAL = "-XX:+UseSerialGC";
     private static final String FAST_COMPILER = "-XX:TieredStopAtLevel=1 ";
+    private static final String WORKAROUND = "-XX:-ReduceAllocationMerges ";
 
     /** Makes the JVM choose G1 and an initial heap of 128 MB on any machine. */
     private static final String MACHINE = "-XX:+AlwaysActAsServerClassMachine -XX:MaxRAM=8g ";
@@ -140,6 +142,36 @@ class CollectorOptionsIT {
 
         assertTrue(
                 flags.contains("-XX:TieredStopAtLevel=3 ") && flags.contains("-XX:Tier3CompileThreshold=77 "), flags);
+    }
+
+    @Test
+    void theOptimizingCompilerDoesNotReduceAllocationMerges() throws Exception {
+        assertTrue(flags(Map.of()).contains(WORKAROUND));
+        assertTrue(gatewayFlags("").contains(WORKAROUND));
+        assertTrue(clientFlags("", "zkTool.sh", "verify").contains(WORKAROUND));
+        assertTrue(clientFlags("-XX:-TieredCompilation", "zkTool.sh", "backup").contains(WORKAROUND));
+        assertTrue(clientFlags("-XX:TieredStopAtLevel=4", "zkCli.sh", "--help").contains(WORKAROUND));
+    }
+
+    @Test
+    void aJavaWithoutThatOptionStartsAndStillRejectsAMistypedOne() throws Exception {
+        Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
+        Files.writeString(java, """
+                #!/bin/bash
+                exec '%s/bin/java' "${@/ReduceAllocationMerges/RemovedOption}"
+                """.formatted(System.getProperty("java.home")));
+        assertTrue(java.toFile().setExecutable(true));
+        String home = directory.toString();
+
+        assertFalse(flags(Map.of("JAVA_HOME", home)).contains(WORKAROUND));
+        ToolRun.of(directory, Map.of("JAVA_HOME", home, "GATEWAY_JVMFLAGS", "-XX:+Mistyped"), gateway())
+                .expect(1, "Unrecognized VM option 'Mistyped'");
+    }
+
+    private String clientFlags(String options, String script, String argument) throws InterruptedException {
+        return printedFlags(
+                Map.of("CLIENT_JVMFLAGS", options + " -XX:+PrintCommandLineFlags -version"),
+                List.of(Distribution.built().script().resolveSibling(script).toString(), argument));
     }
 
     @Test

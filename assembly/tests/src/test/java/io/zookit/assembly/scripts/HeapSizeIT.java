@@ -35,6 +35,7 @@ class HeapSizeIT {
         "1000m, SERVER_JVMFLAGS, '', 500",
         "250m, SERVER_JVMFLAGS, '', 100",
         "500m, ZK_SERVER_HEAP, 800, 800",
+        "8g, ZK_SERVER_HEAP, omit, 2048",
         "500m, SERVER_JVMFLAGS, -Xmx2g, 2048",
         "500m, JAVA_TOOL_OPTIONS, -Xmx400m, 400",
         "4g, SERVER_JVMFLAGS, -XX:MaxRAMPercentage=75, 3072",
@@ -58,6 +59,14 @@ class HeapSizeIT {
     @CsvSource({"-XX:MaxRAM=8g, 256", "-XX:MaxRAM=250m, 100", "-XX:MaxRAM=1g -XX:MaxRAMPercentage=75, 768"})
     void theGatewayFitsItsOwnDefault(String options, long megabytes) throws Exception {
         assertEquals(megabytes, heapMegabytes(run(Map.of("GATEWAY_JVMFLAGS", options + PRINT), "zkGateway.sh", "-h")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 256", "64, 64", "omit, 2048"})
+    void theShellHasAHeapOfItsOwn(String value, long megabytes) throws Exception {
+        Map<String, String> environment = Map.of("ZK_CLIENT_HEAP", value, "CLIENT_JVMFLAGS", "-XX:MaxRAM=8g" + PRINT);
+
+        assertEquals(megabytes, heapMegabytes(run(environment, "zkCli.sh", "--help")));
     }
 
     @ParameterizedTest

@@ -104,17 +104,41 @@ class CheckConfigIT {
                 "-Xlog:gc*:file=missing/gc.log:time",
                 "-Xloggc:missing/gc.log",
                 "-Xlog:missing:stderr",
+                "-Xlog:gc:gc.log::missing=1",
+                "-Xms64m missing",
+                "--add-modules=missing",
+                "-Dcom.sun.management.jmxremote.port=0 -Dcom.sun.management.jmxremote.password.file=missing",
                 "@missing")) {
             ToolRun.tool(directory, Map.of("SERVER_JVMFLAGS", option), "check-config", file)
                     .expect(2, "missing", "a server would not start");
         }
-        Map<String, String> unrelated = Map.of(
-                "SERVER_JVMFLAGS", "-Xlog:gc:file=gc.log",
-                "CLIENT_JVMFLAGS", "-Dzookeeper.snapCount=invalid",
-                "JVMFLAGS", "-Dcom.sun.management.jmxremote.port=invalid -javaagent:zoo.cfg=port -Xloggc:logs/gc.log",
-                "ZOO_LOG_DIR", "logs");
-        ToolRun.tool(directory, unrelated, "check-config", file).expect(0);
-        assertFalse(Files.exists(directory.resolve("gc.log")));
+        ToolRun.tool(directory, Map.of("ZK_SERVER_HEAP", "128", "SERVER_JVMFLAGS", "-Xms256m"), "check-config", file)
+                .expect(2, "Initial heap size", "a server would not start");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JVMFLAGS", "JAVA_TOOL_OPTIONS"})
+    void theCheckTakesNoPortOrFileOfARunningServer(String variable) throws Exception {
+        String file = ZooCfg.write(directory, Ports.free()).toString();
+        Path log = Files.writeString(directory.resolve("gc.log"), "of the server");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String port = Integer.toString(taken.getLocalPort());
+            String options = String.join(
+                    " ",
+                    "-Dcom.sun.management.jmxremote.rmi.port=" + port,
+                    "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port,
+                    "-javaagent:zoo.cfg=port",
+                    "-Xlog:gc:file=gc.log:time:filecount=5 -Xloggc:logs/gc.log",
+                    "-XX:StartFlightRecording=filename=server.jfr");
+            Map<String, String> environment = Map.ofEntries(
+                    Map.entry(variable, options),
+                    Map.entry("JMXPORT", port),
+                    Map.entry("CLIENT_JVMFLAGS", "-Dzookeeper.snapCount=invalid"),
+                    Map.entry("ZOO_LOG_DIR", "logs"));
+            ToolRun.tool(directory, environment, "check-config", file).expect(0);
+        }
+        assertEquals("of the server", Files.readString(log));
+        assertFalse(Files.exists(directory.resolve("server.jfr")));
     }
 
     @Test
