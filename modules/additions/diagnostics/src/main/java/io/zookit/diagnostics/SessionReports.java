@@ -104,6 +104,9 @@ final class SessionReports {
         boolean listsWatches = connection != null && state.watches().watchCount(connection) <= LISTED_WATCHES_MAX;
         row.put("ephemeral_paths", some(state.tree().ephemerals(sessionId)));
         row.put("watched_paths", listsWatches ? some(state.watches().paths(Objects.requireNonNull(connection))) : null);
+        row.put(
+                "watched_path_count",
+                connection == null ? null : state.watches().pathCount(connection));
         return Map.of("sessions", List.of(row));
     }
 

@@ -36,22 +36,9 @@ public record RequestLimits(
         return fits ? checkWatchBytes(watches, path, type, caller) : tooManyWatches(caller);
     }
 
-    /**
-     * Checks whether a client may restore a watch from an earlier connection. All watches that were within the limit on
-     * that connection must be accepted again, in any order. The last watch admitted on that connection may have been a
-     * persistent one, which counts as two watches, so this check allows the limit to be exceeded by one.
-     */
-    ErrorCode mayWatchAgain(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
-        long current = watches.watchCount(caller);
-        boolean fits = watchesPerConnection == 0
-                || current < watchesPerConnection
-                || current + watches.watchesMore(path, caller, type) <= watchesPerConnection + 1L;
-        return fits ? checkWatchBytes(watches, path, type, caller) : tooManyWatches(caller);
-    }
-
     /** Returns whether a new connection could restore a number of watches of a size, beside other watches. */
     boolean admitsWatches(int count, long bytes, long otherBytes) {
-        return (watchesPerConnection == 0 || count <= watchesPerConnection + 1L)
+        return (watchesPerConnection == 0 || count <= watchesPerConnection)
                 && watchLimits.exceededBy(bytes, bytes + otherBytes) == null;
     }
 

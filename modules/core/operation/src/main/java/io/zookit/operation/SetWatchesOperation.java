@@ -118,7 +118,7 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
                 } else {
                     context.caller().eventDenied(missed.get(), path, node.acl(), context.access());
                 }
-            } else if (context.limits().mayWatchAgain(context.watches(), path, kind.type(), context.caller())
+            } else if (context.limits().mayWatch(context.watches(), path, kind.type(), context.caller())
                     == ErrorCode.OK) {
                 kind.register(context.watches(), path, context.caller());
             } else {

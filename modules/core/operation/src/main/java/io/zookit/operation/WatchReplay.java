@@ -152,7 +152,7 @@ public final class WatchReplay {
     private static boolean register(
             WatchTable<Caller> table, WatchCatchUp kind, List<String> paths, ReadContext context) {
         for (String path : paths) {
-            if (context.limits().mayWatchAgain(table, path, kind.type(), context.caller()) != ErrorCode.OK) {
+            if (context.limits().mayWatch(table, path, kind.type(), context.caller()) != ErrorCode.OK) {
                 return false;
             }
             kind.register(table, path, context.caller());

@@ -66,13 +66,12 @@ class SetWatchesOperationTest {
                 new JuteWriter(64));
     }
 
-    /** A persistent watch counts twice, and was the last that fit. In this request, another watch follows it. */
     @Test
     void watchesThatFitOnAPreviousConnectionFitAgain() {
         assertEquals(
                 ErrorCode.OK,
                 setWatches(List.of(), List.of("/absent"), List.of(), List.of("/p"), List.of("/recursive")));
-        assertEquals(WATCHES_MAX + 1, watches.watchCount(caller));
+        assertEquals(WATCHES_MAX, watches.watchCount(caller));
         assertEquals(List.of(), events);
     }
 
@@ -80,7 +79,7 @@ class SetWatchesOperationTest {
     void watchesAboveTheLimitAreRejected() {
         List<String> paths = List.of("/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
         assertEquals(ErrorCode.QUOTA_EXCEEDED, setWatches(paths, List.of(), paths, List.of(), List.of()));
-        assertEquals(WATCHES_MAX + 1, watches.watchCount(caller));
+        assertEquals(WATCHES_MAX, watches.watchCount(caller));
     }
 
     @Test

@@ -37,9 +37,4 @@ enum WatchMode {
         this.inDataTable = inDataTable;
         this.inChildTable = inChildTable;
     }
-
-    /** Returns how many of Apache ZooKeeper's two watch tables (data and child) would hold a watch of this mode. */
-    int tables() {
-        return (inDataTable ? 1 : 0) + (inChildTable ? 1 : 0);
-    }
 }

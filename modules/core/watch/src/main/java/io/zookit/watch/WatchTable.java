@@ -61,7 +61,8 @@ public final class WatchTable<W> {
         if (watched.has(mode, entry)) {
             return false;
         }
-        addToWatchCount(entry, watched.watchCountIncrease(mode, entry));
+        watchCount += watched.watchCountIncrease(mode, entry);
+        entry.watchCount++;
         bytes += WatchBytes.WATCH + (watched.isEmpty() ? watched.bytes : 0);
         bytes -= watched.watcherSetBytes(mode);
         watched.add(mode, entry);
@@ -124,7 +125,8 @@ public final class WatchTable<W> {
     /** Updates the counts and the watcher's entry after one of the watcher's watch modes was removed from a path. */
     private void afterRemoval(WatchedPath<W> watched, WatcherEntry<W> entry, WatchMode mode) {
         // The count falls by as much as adding the mode again would raise it.
-        addToWatchCount(entry, -watched.watchCountIncrease(mode, entry));
+        watchCount -= watched.watchCountIncrease(mode, entry);
+        entry.watchCount--;
         bytes -= WatchBytes.WATCH;
         entry.bytes -= WatchBytes.WATCH;
         if (!watched.hasAny(entry)) {
@@ -143,11 +145,6 @@ public final class WatchTable<W> {
         }
     }
 
-    private void addToWatchCount(WatcherEntry<W> entry, int change) {
-        entry.watchCount += change;
-        watchCount += change;
-    }
-
     /**
      * Removes all watches of a watcher, as when its connection closes. Takes time proportional to the number of those
      * watches.
@@ -162,6 +159,7 @@ public final class WatchTable<W> {
             if (watched != null) {
                 for (WatchMode mode : WatchMode.values()) {
                     if (removeFromPath(watched, entry, mode)) {
+                        watchCount -= watched.watchCountIncrease(mode, entry);
                         bytes -= WatchBytes.WATCH;
                         recursiveCount -= mode == WatchMode.RECURSIVE ? 1 : 0;
                     }
@@ -169,7 +167,6 @@ public final class WatchTable<W> {
                 dropIfEmpty(watched);
             }
         }
-        watchCount -= entry.watchCount;
     }
 
     /**
@@ -253,29 +250,17 @@ public final class WatchTable<W> {
     }
 
     /**
-     * Returns the number of watches as {@code mntr} reports it. Each pair of path and watcher counts once for data
+     * Returns the number of watches as ZooKeeper's {@code mntr} reports it. Each pair of path and watcher counts once for data
      * watches and once for child watches, so a non-recursive persistent watch counts twice.
      */
     public long watchCount() {
         return watchCount;
     }
 
-    /** Returns the number of a watcher's watches, counted as in {@link #watchCount()}. */
+    /** Returns the number of a watcher's watches. Unlike in {@link #watchCount()}, each watch counts once. */
     public int watchCount(W watcher) {
         WatcherEntry<W> entry = watchers.get(watcher);
         return entry == null ? 0 : entry.watchCount;
-    }
-
-    /**
-     * Returns the amount by which adding a watch would increase the watcher's count.
-     *
-     * @param type the type of the watch; not ANY
-     */
-    public int watchesMore(String path, W watcher, WatcherType type) {
-        WatchMode mode = WatchMode.of(type);
-        WatchedPath<W> watched = paths.find(path);
-        WatcherEntry<W> entry = watchers.get(watcher);
-        return watched == null || entry == null ? mode.tables() : watched.watchCountIncrease(mode, entry);
     }
 
     /** Estimates the memory of one watcher's watches from their number, and the number and total length of their paths. */
@@ -340,6 +325,12 @@ public final class WatchTable<W> {
     /** Returns the number of watched paths. */
     public int pathCount() {
         return paths.all().size();
+    }
+
+    /** Returns the number of paths that a watcher watches. */
+    public int pathCount(W watcher) {
+        WatcherEntry<W> entry = watchers.get(watcher);
+        return entry == null ? 0 : entry.paths.size();
     }
 
     /** Returns the number of watchers that have at least one watch. */

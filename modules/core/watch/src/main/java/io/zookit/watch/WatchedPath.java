@@ -103,7 +103,7 @@ final class WatchedPath<W> extends Hashed {
     }
 
     /**
-     * Returns how much adding {@code mode} would raise the watcher's watch count. This is the number of Apache
+     * Returns how much adding {@code mode} would raise {@link WatchTable#watchCount()}. This is the number of Apache
      * ZooKeeper's watch tables (data and child) that would hold the new watch and hold none of the watcher's current
      * watches on this path.
      */

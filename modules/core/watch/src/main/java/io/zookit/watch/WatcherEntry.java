@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 final class WatcherEntry<W> extends Hashed implements Watchers<W> {
     final W watcher;
     final OpenHashSet<WatchedPath<W>> paths = new OpenHashSet<>();
-    /** The number of its watches, counted as in {@link WatchTable#watchCount}. */
+    /** The number of its watches: one for each path and mode. */
     int watchCount;
     /** The memory of its watches, counted as in {@link WatchTable#bytes(Object)}. */
     long bytes;

@@ -119,12 +119,16 @@ final class TwoTableModel {
     }
 
     int watchCount(String watcher) {
-        return (int) (data.values().stream()
-                        .filter(watchers -> watchers.containsKey(watcher))
-                        .count()
-                + child.values().stream()
-                        .filter(watchers -> watchers.containsKey(watcher))
-                        .count());
+        // A persistent watch is in both tables, and counts only in the first.
+        return data.values().stream()
+                        .mapToInt(watchers -> watchers.containsKey(watcher)
+                                ? watchers.get(watcher).size()
+                                : 0)
+                        .sum()
+                + (int) child.values().stream()
+                        .filter(watchers -> watchers.containsKey(watcher)
+                                && watchers.get(watcher).contains(Mode.STANDARD))
+                        .count();
     }
 
     Set<String> pairs() {

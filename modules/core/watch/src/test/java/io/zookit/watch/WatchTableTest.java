@@ -51,19 +51,17 @@ class WatchTableTest {
         assertEmpty();
     }
 
-    /** The limit is checked before a watch is set. */
     @Test
-    void watchCountIncreaseIsPredictedCorrectly() {
-        for (WatchCatchUp first : WatchCatchUp.values()) {
-            for (WatchCatchUp second : WatchCatchUp.values()) {
-                String watcher = first + " and " + second;
-                for (WatchCatchUp each : List.of(first, second)) {
-                    int expected = table.watchCount(watcher) + table.watchesMore("/a", watcher, each.type());
-                    each.register(table, "/a", watcher);
-                    assertEquals(expected, table.watchCount(watcher), watcher);
-                }
-            }
-        }
+    void aPersistentWatchCountsTwiceOnlyInZooKeepersTotal() {
+        table.addPersistent("/a", "w", false);
+        assertEquals(1, table.watchCount("w"));
+        assertEquals(1, table.watchesAt("/a"));
+        assertEquals(2, table.watchCount());
+        table.addChild("/a", "w");
+        assertEquals(2, table.watchCount("w"));
+        assertEquals(1, table.pathCount("w"));
+        table.removeAll("w");
+        assertEmpty();
     }
 
     @Test
@@ -158,7 +156,7 @@ class WatchTableTest {
         assertTrue(table.addPersistent("/a", "w", true));
         assertFalse(table.addPersistent("/a", "w", true));
         assertEquals(1, table.watchCount());
-        assertEquals(1, table.watchCount("w"));
+        assertEquals(2, table.watchCount("w"));
         assertEquals(1, table.pathCount());
         assertEquals(1, table.watcherCount());
     }
@@ -169,7 +167,7 @@ class WatchTableTest {
         table.addChild("/a", "w");
         table.addPersistent("/a", "w", false);
         table.addPersistent("/a", "w", true);
-        assertEquals(2, table.watchCount("w"));
+        assertEquals(4, table.watchCount("w"));
         for (WatcherType type : WatcherType.values()) {
             assertTrue(table.contains("/a", "w", type), type.name());
         }
@@ -177,7 +175,7 @@ class WatchTableTest {
         assertFalse(table.remove("/a", "w", WatcherType.PERSISTENT));
         assertTrue(table.contains("/a", "w", WatcherType.CHILDREN));
         assertTrue(table.remove("/a", "w", WatcherType.CHILDREN));
-        assertEquals(1, table.watchCount("w"));
+        assertEquals(2, table.watchCount("w"));
         assertTrue(table.remove("/a", "w", WatcherType.ANY));
         assertFalse(table.remove("/a", "w", WatcherType.ANY));
         assertFalse(table.contains("/a", "w", WatcherType.ANY));

@@ -68,8 +68,7 @@ final class WatchSet {
         int count = 0;
         long pathChars = 0;
         for (Map.Entry<String, Integer> entry : kindsByPath.entrySet()) {
-            count += (entry.getValue() & (DATA | PERSISTENT | RECURSIVE)) == 0 ? 0 : 1;
-            count += (entry.getValue() & (CHILD | PERSISTENT)) == 0 ? 0 : 1;
+            count += Integer.bitCount(entry.getValue());
             pathChars += entry.getKey().length();
         }
         return new WatchTotals(count, kindsByPath.size(), (int) Math.min(Integer.MAX_VALUE, pathChars));

@@ -82,7 +82,7 @@ public record RelayConnect(
     /**
      * The size of a session's watches.
      *
-     * @param count the number of watches, counted as for {@code mntr}
+     * @param count the number of watches: one for each path and kind
      * @param paths the number of distinct paths
      * @param pathChars their total length
      */

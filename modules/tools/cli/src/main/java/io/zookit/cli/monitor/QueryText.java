@@ -43,7 +43,7 @@ final class QueryText {
                 .map(column -> List.of(column.heading(), column.cell().apply(session)))
                 .toList()));
         addPaths(lines, "Ephemeral znodes", session.list("ephemeral_paths"), session.number("ephemerals"));
-        addPaths(lines, "Watched paths", session.list("watched_paths"), session.number("watches"));
+        addPaths(lines, "Watched paths", session.list("watched_paths"), session.number("watched_path_count"));
         return lines;
     }
 
