@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A unified diff of znode data. Time and memory are linear in the size of the data: a changed region that is too large
- * to align is shown as entirely removed and then added.
+ * to align is shown as entirely removed and then added. A line ends with LF or CRLF. If the values use both, {@code (CRLF)} marks the
+ * latter, so that a change of the line ends is visible.
  *
  * @param lines printable lines that begin with {@code @@}, a space, {@code -} or {@code +}; empty if the data is equal
  * @param binary whether the lines are rows of hexadecimal bytes
@@ -18,6 +20,8 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
     private static final int CONTEXT_LINES = 2;
     private static final int ALIGNED_CELLS_MAX = 250_000;
     private static final int ROW_BYTES = 16;
+
+    private static final Pattern BARE_LINE_FEED = Pattern.compile("(?<!\r)\n");
 
     /** The maximum number of lines to compare. Longer data is compared only near its first difference. */
     private static final int COMPARED_LINES_MAX = 10_000;
@@ -48,14 +52,16 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
             equalLines += from[i] == '\n' ? 1 : 0;
         }
         int skipped = Math.max(0, equalLines - CONTEXT_LINES);
+        boolean marksCrLf = BARE_LINE_FEED.matcher(fromText).find()
+                || BARE_LINE_FEED.matcher(toText).find();
         return new Builder(skipped, linesMax)
-                .build(lines(fromText, skipped, window), lines(toText, skipped, window), false);
+                .build(lines(fromText, skipped, window, marksCrLf), lines(toText, skipped, window, marksCrLf), false);
     }
 
     /** Returns the whole value as printable lines. */
     public static List<String> printable(byte[] data) {
         String text = HistoryText.decode(data);
-        return (text == null ? rows(data, 0, Integer.MAX_VALUE) : lines(text, 0, Integer.MAX_VALUE))
+        return (text == null ? rows(data, 0, Integer.MAX_VALUE) : lines(text, 0, Integer.MAX_VALUE, false))
                 .stream().map(HistoryText::printable).toList();
     }
 
@@ -69,14 +75,17 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
 
     /**
      * Returns a range of the lines of a text. Text that ends with a line feed has an empty last line, so adding or removing the line feed is visible.
+     *
+     * @param marksCrLf whether a line that ends with CRLF keeps its LF, which no other line contains
      */
-    private static List<String> lines(String text, int skipped, long count) {
+    private static List<String> lines(String text, int skipped, long count, boolean marksCrLf) {
         List<String> lines = new ArrayList<>();
         for (int start = 0, number = 0; !text.isEmpty() && start <= text.length() && lines.size() < count; number++) {
             int lineEnd = text.indexOf('\n', start);
             int end = lineEnd < 0 ? text.length() : lineEnd;
             if (number >= skipped) {
-                lines.add(text.substring(start, end));
+                boolean isCrLf = text.startsWith("\r\n", end - 1);
+                lines.add(text.substring(start, isCrLf ? end - 1 : end) + (isCrLf && marksCrLf ? "\n" : ""));
             }
             start = end + 1;
         }
@@ -221,7 +230,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
 
         private void print(String line) {
             if (lines.size() < linesMax && charsLeft > 0) {
-                lines.add(HistoryText.printable(line));
+                lines.add(HistoryText.printable(line.replace("\n", " (CRLF)")));
                 charsLeft -= line.length();
             } else {
                 truncated = true;

@@ -86,6 +86,28 @@ class DataDiffTest {
     }
 
     @Test
+    void crLfEndsALine() {
+        assertEquals(diff("a\nb\n\nc", "a\nB\n\nc\n", 40), diff("a\r\nb\r\n\r\nc", "a\r\nB\r\n\r\nc\r\n", 40));
+        assertEquals(
+                List.of("@@ -0,0 +1,2 @@", "+a", "+b"), diff("", "a\r\nb", 40).lines());
+        assertEquals(List.of("", "a", "b"), DataDiff.printable("\r\na\r\nb".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aChangeOfLineEndsIsVisible() {
+        assertEquals(
+                List.of("@@ -1,2 +1,2 @@", "-a (CRLF)", "+a", " b"),
+                diff("a\r\nb", "a\nb", 40).lines());
+    }
+
+    @Test
+    void aCarriageReturnThatEndsNoLineIsEscaped() {
+        assertEquals(
+                List.of("a\\u000db\\u000d", "c\\u000d"),
+                DataDiff.printable("a\rb\r\r\nc\r".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
     void aFinalLineFeedIsVisible() {
         assertEquals(List.of("@@ -1,1 +1,2 @@", " a", "+"), diff("a", "a\n", 40).lines());
     }
