@@ -81,12 +81,19 @@ const ELECTION_COLUMNS = [
   textColumn('Reason', 'reason', {cell: election => capitalized(election.reason), class: 'wide'}),
 ];
 
-function plan({summary, preconditions, steps, loss}, index) {
-  return element('div', {class: 'plan'},
-    element('p', {}, element('strong', {}, index === 0 ? 'Plan: ' : `Alternative ${index}: `), summary),
-    preconditions.map(condition => element('p', {}, `Requires: ${condition}`)),
-    element('ol', {}, steps.map(step => element('li', {}, step.text))),
-    element('p', {}, loss));
+function plan({remedy, summary, preconditions, steps, loss}, index, open) {
+  return element('details', {class: 'card plan', 'data-remedy': remedy, open},
+    element('summary', {}, element('strong', {}, index === 0 ? 'Plan: ' : `Alternative ${index}: `), `${summary} `, element('strong', {}, loss)),
+    preconditions.length > 0 && [element('h3', {}, 'Requires'), element('ul', {}, preconditions.map(condition => element('li', {}, condition)))],
+    element('h3', {}, 'Steps'),
+    element('ol', {}, steps.map(step => element('li', {}, `${step.instruction}:`, element('pre', {}, step.shell)))));
+}
+
+function electionGaps({elections_incomplete_before: before, elections_unreported_by: unreported}) {
+  return [
+    before != null && `The list may be incomplete before ${dateTime(before)}, because a member forgets its elections when it restarts.`,
+    unreported.length > 0 && `The list lacks the records of server${unreported.length > 1 ? 's' : ''} ${unreported.join(', ')}.`,
+  ].filter(Boolean).join(' ');
 }
 
 function figure(label, value, tone) {
@@ -121,10 +128,13 @@ export class Overview {
       this.show(this.feed);
     }});
     this.memberSection = element('section', {hidden: true}, element('div', {class: 'heading'}, element('h2', {}, 'Members')), this.members.box);
+    this.plans = element('div', {id: 'plans', class: 'stack'});
+    this.planSection = element('section', {hidden: true}, element('div', {class: 'heading'}, element('h2', {}, 'Recovery')), this.plans);
+    this.electionGaps = element('p', {id: 'election-gaps', class: 'kind'});
     this.electionSection = element('section', {hidden: true},
-      element('div', {class: 'heading'}, element('h2', {}, 'Recent elections'), this.more), this.elections.box);
+      element('div', {class: 'heading'}, element('h2', {}, 'Recent elections'), this.more), this.elections.box, this.electionGaps);
     this.plugins = new PluginTable();
-    box.append(this.summary, this.memberSection, charts, this.electionSection, this.plugins.section);
+    box.append(this.summary, this.memberSection, this.planSection, charts, this.electionSection, this.plugins.section);
   }
 
   show(feed) {
@@ -140,15 +150,23 @@ export class Overview {
       element('div', {},
         element('h2', {}, stale ? `Unknown (last seen: ${label.toLowerCase()})` : label),
         element('p', {}, sentence(status.summary)),
-        status.problems.length > 0 && element('ul', {}, status.problems.map(problem => element('li', {}, sentence(problem)))),
-        status.plans.map(plan)),
+        status.problems.length > 0 && element('ul', {}, status.problems.map(problem => element('li', {}, sentence(problem))))),
       element('dl', {}, figures(status)));
     this.memberSection.hidden = false;
     this.members.show(status.members, status);
+    this.showPlans(status.plans);
     this.electionSection.hidden = status.standalone;
     this.more.hidden = status.elections.length <= ELECTIONS_SHOWN;
     this.more.textContent = this.all ? 'Show fewer' : `Show all ${status.elections.length}`;
     this.elections.show(this.all ? status.elections : status.elections.slice(0, ELECTIONS_SHOWN));
+    render(this.electionGaps, electionGaps(status));
     this.plugins.show(status);
+  }
+
+  /** Only the first plan is expanded, until the user expands or collapses one. */
+  showPlans(plans) {
+    const wasOpen = ({remedy}, index) => this.plans.children[index]?.dataset.remedy === remedy ? this.plans.children[index].open : index === 0;
+    this.planSection.hidden = plans.length === 0;
+    render(this.plans, ...plans.map((each, index) => plan(each, index, wasOpen(each, index))));
   }
 }

@@ -52,12 +52,14 @@ class ConsoleOutageIT {
             ensemble.member(3).kill();
             awaitOverview(browser, "Serving,Serving,Down", "Degraded", "0 failures");
             browser.awaitText("#summary", "start it again");
+            browser.awaitText("#election-gaps", "lacks the records of server 3.");
             assertEquals("auth,digest,VERSION,VERSION,?", firstPlugin(browser));
             String members = HttpPage.get(port, "/console/api/members").body();
             assertTrue(members.contains("\"state\":\"down\""), members);
 
             ensemble.member(2).kill();
             awaitOverview(browser, "No leader,Down,Down", "Unavailable", "No quorum");
+            assertPlanIsReadable(browser);
             Object outageStart = browser.value(
                     "fetch('/console/api/status').then(response => response.json()).then(status => `${status.elections[0].time}`)");
             browser.setViewport(400, 700, true);
@@ -81,12 +83,22 @@ class ConsoleOutageIT {
                             + ")"));
 
             assertEditSurvivesRestart(browser, ensemble);
+            browser.click("#tab-overview", "");
+            browser.awaitText("#election-gaps", "may be incomplete before");
             assertEquals(
                     List.of(),
                     browser.complaints().stream()
                             .filter(each -> !each.contains("source=network"))
                             .toList());
         }
+    }
+
+    private static void assertPlanIsReadable(Chromium browser) throws Exception {
+        browser.awaitText("#plans details[open] pre", "$CONFIG");
+        browser.awaitText("#plans details[open] ul", "CONFIG=");
+        assertEquals(true, browser.value("document.getElementById('members').getBoundingClientRect().bottom < 600"));
+        assertEquals(1, browser.value("document.querySelectorAll('#plans details[open]').length"));
+        browser.screenshot("plan");
     }
 
     private static void assertEditSurvivesRestart(Chromium browser, Ensemble ensemble) throws Exception {

@@ -34,10 +34,15 @@ public record Plan(
      * @param lines the server lines to set, or the client address of the duplicate to stop
      */
     public record Step(RemedyAction action, List<Long> servers, List<String> command, List<String> lines) {
-        /** Returns the instruction with its {@link #shell} command. */
+        /** Returns what the step does, and on which servers. */
+        public String instruction() {
+            return action.describe(
+                    names(servers) + (action == RemedyAction.STOP_DUPLICATE ? ", at " + lines.getFirst() : ""));
+        }
+
+        /** Returns the {@link #instruction} with its {@link #shell} command. */
         public String text() {
-            String target = names(servers) + (action == RemedyAction.STOP_DUPLICATE ? ", at " + lines.getFirst() : "");
-            return action.describe(target) + ": " + shell();
+            return instruction() + ": " + shell();
         }
 
         /** Returns the command for a shell in which {@code CONFIG} is the path of the server's {@code zoo.cfg}. */
@@ -59,6 +64,7 @@ public record Plan(
             fields.put("command", needsShell ? List.of() : command);
             fields.put("shell", shell());
             fields.put("lines", lines);
+            fields.put("instruction", instruction());
             fields.put("text", text());
             return fields;
         }

@@ -56,6 +56,11 @@ final class Preconditions {
             needs.add("This release's zkTool.sh is on the PATH on " + Plan.names(foreign)
                     + ", where ZooKeeper or an earlier release runs.");
         }
+        List<Long> withConfig = servers(steps, step -> step.command().contains(RemedyAction.CONFIG));
+        if (!withConfig.isEmpty()) {
+            needs.add("You have set CONFIG to the path of zoo.cfg in your shell on " + Plan.names(withConfig)
+                    + " (for example, CONFIG=/etc/zookit/zoo.cfg).");
+        }
         return new Plan(plan.remedy(), plan.summary(), needs, steps, plan.kept(), plan.unknowns());
     }
 

@@ -176,6 +176,10 @@ class BadStatesTest {
             assertFalse(step.command().isEmpty() || step.text().contains(RemedyAction.ADDRESSES), step::text);
         }
         assertTrue(plan.preconditions().size() >= checks.size(), plan::toString);
+        assertEquals(
+                plan.steps().stream().anyMatch(step -> step.shell().contains("$CONFIG")),
+                plan.preconditions().stream().anyMatch(need -> need.contains("CONFIG=")),
+                plan::toString);
     }
 
     /** Follows the first plan that can work, until one ensemble serves on all running hosts. No host of the model has wrong settings. */

@@ -191,6 +191,9 @@ public record EnsembleStatus(
         fields.put("plans", plans);
         fields.put("members", members.stream().map(this::fields).toList());
         fields.put("elections", elections.stream().map(EnsembleStatus::fields).toList());
+        ElectionGaps gaps = ElectionGaps.of(standalone() ? List.of() : members);
+        fields.put("elections_incomplete_before", gaps.beforeMillis());
+        fields.put("elections_unreported_by", gaps.unreported());
         return fields;
     }
 

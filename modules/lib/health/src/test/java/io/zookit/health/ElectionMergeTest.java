@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.wire.Endpoint;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ElectionMergeTest {
@@ -66,6 +67,39 @@ class ElectionMergeTest {
                 member(joined(3, 10, 4), waited(3, 49_990, 50_090, 5, null)),
                 member(waited(4, 51_000, 55_000, 5, null)));
         assertEquals(List.of(failover), ElectionMerge.of(members, true));
+    }
+
+    private static ElectionGaps gaps(Observation... reports) {
+        return ElectionGaps.of(Stream.of(reports)
+                .map(Observation::report)
+                .map(report -> new EnsembleStatus.Member(
+                        report.id(),
+                        null,
+                        MemberState.SERVING,
+                        null,
+                        CertificateFault.NONE,
+                        true,
+                        false,
+                        true,
+                        null,
+                        false,
+                        report))
+                .toList());
+    }
+
+    @Test
+    void theListIsIncompleteBeforeTheLastRestartAndWithoutAMembersRecords() {
+        Observation original = member(joined(1, 10, 1), joined(1, 500, 2));
+        assertEquals(new ElectionGaps(null, List.of()), gaps(original));
+        assertEquals(
+                new ElectionGaps(900L, List.of()),
+                gaps(original, member(joined(2, 900, 2)), member(joined(3, 700, 2))));
+        assertEquals(new ElectionGaps(950L, List.of()), gaps(original, member(running(2, 950))));
+        MemberStatus silent =
+                new MembResponse().set("state", "serving").set("id", 3).build();
+        assertEquals(
+                new ElectionGaps(null, List.of(3L)),
+                gaps(original, Observation.of(new Endpoint("zk3", 2181), silent, null)));
     }
 
     @Test

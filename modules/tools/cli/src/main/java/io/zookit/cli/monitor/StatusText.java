@@ -1,6 +1,7 @@
 package io.zookit.cli.monitor;
 
 import io.zookit.health.Election;
+import io.zookit.health.ElectionGaps;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,7 @@ final class StatusText {
             lines.add("");
             lines.add("Recent elections:");
             status.elections().stream().limit(ELECTIONS_SHOWN).forEach(election -> lines.add("  " + line(election)));
+            lines.addAll(electionGaps(status));
         }
         lines.add("");
         lines.add(status.health().name() + ": " + status.summary());
@@ -79,12 +82,28 @@ final class StatusText {
         return lines.stream().map(Escapes::controls).toList();
     }
 
+    private static List<String> electionGaps(EnsembleStatus status) {
+        List<String> notes = new ArrayList<>();
+        ElectionGaps gaps = ElectionGaps.of(status.members());
+        Long before = gaps.beforeMillis();
+        if (before != null) {
+            notes.add("  The list may be incomplete before " + TextTable.time(before)
+                    + ", because a member forgets its elections when it restarts.");
+        }
+        if (!gaps.unreported().isEmpty()) {
+            notes.add("  The list lacks the records of " + (gaps.unreported().size() > 1 ? "servers " : "server ")
+                    + gaps.unreported().stream().map(String::valueOf).collect(Collectors.joining(", ")) + ".");
+        }
+        return notes;
+    }
+
     static List<String> lines(String heading, Plan plan) {
         List<String> lines = new ArrayList<>(List.of(heading + ": " + plan.summary()));
         plan.preconditions().forEach(condition -> lines.add("  Requires: " + condition));
         int number = 0;
         for (Plan.Step step : plan.steps()) {
-            lines.add("  " + ++number + ". " + step.text());
+            lines.add("  " + ++number + ". " + step.instruction() + ":");
+            lines.add("       " + step.shell());
         }
         lines.add("  " + plan.loss());
         return lines;

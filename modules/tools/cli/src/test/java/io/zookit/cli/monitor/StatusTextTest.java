@@ -22,8 +22,10 @@ class StatusTextTest {
         assertEquals("""
                 Plan: First.
                   Requires: Space.
-                  1. Query server 3 again: zkTool.sh status
-                  2. Wait for servers 2 and 3 to serve: until zkServer.sh --config "$(dirname "$CONFIG")" status "$CONFIG"; do sleep 1; done
+                  1. Query server 3 again:
+                       zkTool.sh status
+                  2. Wait for servers 2 and 3 to serve:
+                       until zkServer.sh --config "$(dirname "$CONFIG")" status "$CONFIG"; do sleep 1; done
                   Writes that are not on server 1 are lost. Doubt.
                 """.lines().toList(), StatusText.lines("Plan", plan));
     }
