@@ -70,7 +70,15 @@ final class ImportFile {
         return heldBytes;
     }
 
-    synchronized void append(byte[] part) {
+    /**
+     * Appends a part, unless it has been received already. A browser repeats a request whose response was lost.
+     *
+     * @param offset the position of the part in the file, or -1 if it is not known
+     */
+    synchronized void append(int offset, byte[] part) {
+        if (offset >= 0 && offset < receivedBytes) {
+            return;
+        }
         if (part.length > content.length - receivedBytes) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "the file is longer than announced");
         }

@@ -28,7 +28,8 @@ final class ImportHandler {
         SubtreeImport running = (SubtreeImport) cache.imports().get(visitor, id);
         return switch (step) {
             case "upload" -> {
-                running.file().append(UpdateHandler.body(request, PART_BYTES_MAX));
+                running.file()
+                        .append(QueryHandler.number(parameters, "at", -1), UpdateHandler.body(request, PART_BYTES_MAX));
                 yield Map.of();
             }
             case "preview" -> advance(visitor, id, running, SubtreeImport.Phase.PREVIEW);

@@ -61,7 +61,6 @@ final class QueryHandler {
             case "export" -> bulk(visitors.reader(request), visitor -> export(visitor, parameters));
             case "history" -> history.query("changes", visitors.reader(request), request);
             case "deletions" -> history.query("deletions", visitors.reader(request), request);
-            case "earlier" -> history.query("znodes", visitors.reader(request), request);
             case "sessions" -> json(tables.sessions(filter));
             case "watches" ->
                 bulk.run(() -> json(tables.watches(

@@ -10,12 +10,14 @@ import io.zookit.model.Stat;
 import io.zookit.model.Utf8;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
+import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.ZnodeRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Handles the POST requests: logins, znode changes by authorized users, and the poll for live updates. Credentials and data are sent
@@ -28,6 +30,8 @@ final class UpdateHandler {
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
     private static final int LIST_BYTES_MAX = 256 << 10;
+
+    private static final Set<String> WRITES = Set.of("create", "set", "acl", "delete", "close-session");
 
     private final WebSessions visitors;
     private final ZnodeHistory history;
@@ -49,6 +53,21 @@ final class UpdateHandler {
     }
 
     PageAnswer answer(String name, PageRequest request) {
+        try {
+            return execute(name, request);
+        } catch (ServerBusyException unanswered) {
+            if (!WRITES.contains(name)) {
+                throw unanswered;
+            }
+            // A write that has timed out, or whose session has ended, may still be committed.
+            throw new RefusedException(
+                    RefusedException.UNAVAILABLE,
+                    unanswered.getMessage()
+                            + "; the change may or may not have been applied, and can safely be repeated");
+        }
+    }
+
+    private PageAnswer execute(String name, PageRequest request) {
         return switch (name) {
             case "login" -> {
                 String credentials = new String(body(request, CREDENTIALS_BYTES_MAX), StandardCharsets.UTF_8);

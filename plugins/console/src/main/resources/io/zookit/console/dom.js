@@ -13,9 +13,12 @@ addEventListener('click', event => {
   }
 }, {capture: true});
 
-/** Returns a listener that ignores clicks until the previous action of a button has ended. Unlike a disabled button, this one keeps the focus. */
+/**
+ * Returns a listener that ignores clicks until the previous action of a button has ended, and while an ancestor has aria-disabled. Unlike a
+ * disabled button, this one keeps the focus.
+ */
 const exclusive = (button, action) => async event => {
-  if (!button.hasAttribute('aria-disabled')) {
+  if (!button.closest('[aria-disabled]')) {
     button.setAttribute('aria-disabled', 'true');
     try {
       await action(event);
@@ -53,6 +56,19 @@ export function notice(text, isInfo = false) {
   byId('notice').textContent = visible(text ?? '');
   byId('notice').className = `callout ${isInfo ? 'info' : 'bad'}`;
   byId('notice').hidden = !text;
+}
+
+/** Ends an action without a message. */
+class Abandoned extends Error {}
+
+/** Awaits a request that prepares a dialog. Abandons the action if the user has left, because the dialog would seem to be about the new view. */
+export async function whileDisplayed(request) {
+  const {hash} = location;
+  const result = await request;
+  if (location.hash !== hash) {
+    throw new Abandoned();
+  }
+  return result;
 }
 
 /** Runs a step; a failure is shown. */

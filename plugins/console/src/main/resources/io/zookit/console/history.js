@@ -1,10 +1,11 @@
 // The deletions and changes of a znode or subtree, and the dialogs that undo them.
 
-import {ask, element, notice, told} from './dom.js';
+import {ask, element, notice, told, whileDisplayed} from './dom.js';
 import {count, dateTime, plural, sentence} from './format.js';
-import {get, post, postChange} from './server.js';
+import {get, post} from './server.js';
 import {numberColumn, Table, textColumn} from './table.js';
 import {bytesOf, read} from './values.js';
+import {confirmed, setData} from './writes.js';
 
 const PAGE = 50;
 const DELETIONS_SHOWN = 5;
@@ -21,6 +22,8 @@ const OPERATIONS = {
 };
 const LINE_CLASSES = {'+': 'added', '-': 'removed', '@': 'hunk'};
 
+const nextZxid = zxid => `0x${(BigInt(zxid) + 1n).toString(16)}`;
+
 function aclDiff({aclBefore, aclAfter}) {
   const before = aclBefore ?? [];
   const after = aclAfter ?? [];
@@ -31,7 +34,7 @@ function aclDiff({aclBefore, aclAfter}) {
 /** Resolves to a message, a path to show and whether the result is complete, unless the user cancels. Shows the result of a dry run first. */
 export async function undelete(path, parameters = {}) {
   notice(`Searching the history for the deletion of ${path}…`, true);
-  const plan = await post('undelete', {path, ...parameters});
+  const plan = await whileDisplayed(post('undelete', {path, ...parameters}));
   notice('');
   const {deletion} = plan;
   return ask(`Undelete ${deletion.root}?`, [
@@ -43,24 +46,33 @@ export async function undelete(path, parameters = {}) {
       + (plan.created > PATHS_SHOWN ? `\n… and ${count(plan.created - PATHS_SHOWN)} more` : '')),
     [...plan.notes, ...plan.warnings].map(note => element('p', {class: 'callout warn'}, sentence(note))),
   ], `Restore ${plural(plan.created, 'znode')}`, async () => {
-    const result = await post('undelete', {path, ...parameters, dryRun: false, deletion: deletion.lastZxid});
-    const message = [`Restored ${plural(result.created, 'znode')}${result.complete ? '' : ', but the result is incomplete'}.`, ...result.notes.map(sentence)].join(' ');
+    const result = await confirmed(post('undelete', {path, ...parameters, dryRun: false, deletion: deletion.lastZxid}));
+    // An attempt whose response was lost, or another client, may have restored znodes since the dry run.
+    const early = result.existing - plan.existing;
+    const message = [`Restored ${plural(result.created, 'znode')}${result.complete ? '' : ', but the result is incomplete'}.`,
+      ...early > 0 ? [`${plural(early, 'znode')} had been restored already.`] : [], ...result.notes.map(sentence)].join(' ');
     return {message, path: deletion.root, complete: result.complete};
   }, {cancelable: false});
 }
 
-/** Sets a znode to its value before a change, unless it changes while the dialog is open. Resolves to null if the user cancels. */
-async function revert({path, zxid, time}) {
-  const {znodes: [earlier]} = await get('earlier', {path, at: `0x${(BigInt(zxid) - 1n).toString(16)}`});
-  const current = await get('znode', {path});
+/**
+ * Sets a znode to its value before a change, unless it changes while the dialog is open. Resolves to null if the user cancels.
+ *
+ * @param later the number of later changes of the same znode in the same multi
+ */
+async function revert({path, zxid, time}, later) {
+  const {changes} = await whileDisplayed(get('history', {path, since: zxid, before: nextZxid(zxid), limit: later + 1, data: true}));
+  const earlier = changes[later]?.dataBefore;
+  if (earlier === undefined) {
+    throw new Error(`The value of ${path} before this change is not available in the history.`);
+  }
+  const current = await whileDisplayed(get('znode', {path}));
   const value = (label, data) => [element('h3', {}, label), element('pre', {tabindex: 0, 'aria-label': label}, read(bytesOf(data ?? '')).shown || '(empty)')];
   return ask(`Revert ${path}?`, [
-    current.mzxid !== zxid && element('p', {class: 'callout warn'}, `This znode was written again at ${dateTime(current.mtime)}. Reverting replaces that value too.`),
+    (current.mzxid !== zxid || later > 0) && element('p', {class: 'callout warn'}, `This znode was written again at ${dateTime(current.mtime)}. Reverting replaces that value too.`),
     value('Current value', current.data),
-    value(`Value before ${dateTime(time)}`, earlier.data),
-  ], 'Revert', async () => {
-    await postChange('set', current, {version: current.version, ...earlier.data === null ? {noData: true} : {}}, bytesOf(earlier.data ?? ''));
-  }, {danger: true, wide: true, cancelable: false});
+    value(`Value before the change at ${dateTime(time)}`, earlier),
+  ], 'Revert', () => setData(current, earlier === null ? null : bytesOf(earlier)), {danger: true, wide: true, cancelable: false});
 }
 
 export class HistoryView {
@@ -130,8 +142,8 @@ export class HistoryView {
       element('h3', {}, 'Changes'));
   }
 
-  async revert(change) {
-    if (await revert(change)) {
+  async revert(change, later) {
+    if (await revert(change, later)) {
       await this.reload();
       notice(`Reverted ${change.path}.`, true);
     }
@@ -140,7 +152,7 @@ export class HistoryView {
   append({range, changes, more, omitted, warnings}) {
     this.range.textContent = (range.fromTime > 0 ? `History reaches back to ${dateTime(range.fromTime)} (zxid ${range.fromZxid}).` : '')
       + range.gaps.map(gap => ` Changes between ${gap.afterZxid} and ${gap.untilZxid} are not in this server's log.`).join('');
-    this.list.append(...changes.map(change => this.item(change)));
+    this.list.append(...changes.map(change => this.item(change, changes.filter(({path, zxid}) => path === change.path && zxid === change.zxid))));
     const notes = [...omitted > 0 ? [`${plural(omitted, 'more change')} of this transaction can be listed with zkTool.sh history.`] : [], ...warnings];
     this.list.append(...notes.map(note => element('li', {class: 'callout warn'}, sentence(note))));
     this.oldest = changes.at(-1)?.zxid;
@@ -148,18 +160,22 @@ export class HistoryView {
     this.state.textContent = !this.list.querySelector('.card') ? 'No changes were found in the available history.' : '';
   }
 
-  item(change) {
+  /** @param related the changes of the same znode in the same transaction, including this one, newest first */
+  item(change, related) {
+    const later = related.indexOf(change);
     const {label, tone} = OPERATIONS[change.operation] ?? {label: change.operation, tone: 'none'};
     const lines = change.operation === 'setACL' ? aclDiff(change) : change.diff ?? [];
     const revertible = this.restore && change.operation === 'setData' && change.bytesBefore != null;
     // The search for the deletion starts just after this change, so that a later one is not restored instead.
-    const before = `0x${(BigInt(change.zxid) + 1n).toString(16)}`;
-    const restorable = this.restore && change.operation === 'delete' && change.type !== 'ephemeral';
+    const before = nextZxid(change.zxid);
+    // Undelete skips a znode that one multi has created and deleted.
+    const isTemporary = related.slice(later).some(({operation}) => operation === 'create');
+    const restorable = this.restore && change.operation === 'delete' && change.type !== 'ephemeral' && !isTemporary;
     return element('li', {class: 'card'},
       element('div', {class: 'actions'},
         element('span', {class: `badge ${tone}`}, label),
         element('strong', {class: 'mono path'}, change.path),
-        revertible && element('button', {click: () => told(() => this.revert(change))}, 'Revert'),
+        revertible && element('button', {click: () => told(() => this.revert(change, later))}, 'Revert'),
         restorable && element('button', {click: () => told(() => this.restore(change.path, {before}))}, 'Undelete')),
       element('p', {class: 'kind'}, [dateTime(change.time), `zxid ${change.zxid}`, `session ${change.session}`,
         change.version != null && `version ${change.version}`, change.multi && 'in a multi', change.binary && 'binary'].filter(Boolean).join(' · ')),

@@ -80,7 +80,7 @@ export function watchesView(box) {
   const watchers = row => [row.sessions.map((id, index) => [index > 0 && ', ', sessionLink(id)]), row.watches > row.sessions.length && ', …'];
   const table = new Table('Watches', [
     {...pathColumn('Znode', 'path'), cell: row => znodeLink(isCut(row) ? row.path.slice(0, -4) || '/' : row.path, row.path)},
-    numberColumn('Watches', 'watches'),
+    numberColumn('Watchers', 'watches', count, {hint: 'Sessions that watch the znode'}),
     {title: 'Sessions', cell: watchers, class: 'text'},
   ], 'No watch on this server matches.');
   return new Report(box, async filter => {

@@ -20,7 +20,7 @@ export const CHARTS = [
   ['outstanding_requests', 'Outstanding requests'],
   ['bytes_received_count', 'Received per second', 'bytes'],
   ['approximate_data_size', 'Data size', 'bytes'],
-  ['watch_count', 'Watches'],
+  ['watch_count', 'Watches, as mntr counts them'],
   ['ephemerals_count', 'Ephemeral znodes'],
   ['open_file_descriptor_count', 'Open file descriptors'],
 ];

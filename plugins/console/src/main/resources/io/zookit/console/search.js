@@ -14,7 +14,7 @@ export class SearchView {
     this.run = 0;
     form.addEventListener('submit', event => {
       event.preventDefault();
-      told(() => this.search());
+      told(() => form.elements.text.value.trim() ? this.search() : this.end());
     });
     form.elements.text.addEventListener('input', () => form.elements.text.value || this.end());
   }
@@ -33,7 +33,11 @@ export class SearchView {
       element('button', {click: () => this.end()}, 'Close')), list);
     this.box.hidden = false;
     const parameters = {path: '/', text: this.form.elements.text.value};
-    const first = await get('search', this.form.elements.values.checked ? {...parameters, values: true} : parameters);
+    const next = query => get('search', query).catch(failure => {
+      state.textContent = list.childElementCount > 0 ? `${list.childElementCount.toLocaleString()} found before the search failed` : 'The search failed';
+      throw failure;
+    });
+    const first = await next(this.form.elements.values.checked ? {...parameters, values: true} : parameters);
     const take = async (answer, until) => {
       while (run === this.run) {
         list.append(...answer.found.map(path =>
@@ -46,11 +50,11 @@ export class SearchView {
           more.hidden = answer.done;
           more.onclick = () => told(async () => {
             more.hidden = true;
-            await take(await get('search', {id: answer.id}), count + ENOUGH);
+            await take(await next({id: answer.id}), count + ENOUGH);
           });
           return;
         }
-        answer = await get('search', {id: answer.id});
+        answer = await next({id: answer.id});
       }
     };
     await take(first, ENOUGH);

@@ -2,10 +2,11 @@
 
 import {ask, element, notice, told} from './dom.js';
 import {count, dateTime, duration, parentOf} from './format.js';
-import {pathColumn, sessionColumn, znodeLink} from './links.js';
+import {hashOf, pathColumn, sessionColumn, znodeLink} from './links.js';
 import {current, gaps, loginAdvice, Report} from './report.js';
 import {get, post, postOnce} from './server.js';
 import {addressColumn, numberColumn, Table, textColumn} from './table.js';
+import {confirmed} from './writes.js';
 
 const CLOSE_POLL_MILLIS = 500;
 const CLOSE_MARGIN_MILLIS = 20000;
@@ -114,12 +115,13 @@ export class SessionsView {
             : facts([LOCAL_ADDRESS, numberColumn('Timeout', 'session_timeout', duration)], connection),
           facts(CONNECTION, connection))),
       paths('Ephemeral znodes', session?.ephemeral_paths, session?.ephemerals),
-      paths('Watched paths', session?.watched_paths, session?.watches),
+      paths('Watched paths', session?.watched_paths, session?.watched_path_count),
     ];
   }
 
   async close(session) {
     const id = session.session;
+    const {hash} = location;
     let request;
     const closed = await ask(`Close session ${id}?`, [
       element('p', {}, `Its client is disconnected now. Its ephemeral znodes are deleted within ${duration(session.timeout_millis)}, `
@@ -128,16 +130,32 @@ export class SessionsView {
       element('label', {class: 'choice'}, element('input', {type: 'checkbox', name: 'now'}), 'Delete them immediately; the client is dead'),
     ], 'Close session', form => {
       request = form.has('now') ? {id, now: ''} : {id};
-      return post('close-session', request);
+      return confirmed(post('close-session', request), () => isClosed(id));
     }, {danger: true, cancelable: false});
     if (closed) {
-      await this.report.refresh();
+      await this.leave(hash);
       notice(`Session ${id} is no longer served. Keep this page open until it has ended.`, true);
-      await awaitEnd({...session, local: closed.local}, request);
-      await this.report.refresh();
+      await awaitEnd({...session, local: closed.local ?? session.local}, request);
+      await this.leave(hash);
       notice(`Session ${id} has ended.`, true);
     }
   }
+
+  /** Replaces the page of a closed session with the list of sessions, or refreshes the page to which the user has gone. */
+  leave(hash) {
+    if (location.hash !== hash) {
+      return this.report.refresh();
+    }
+    history.replaceState(null, '', hashOf('sessions'));
+    return this.show({path: '/', filter: ''});
+  }
+}
+
+/** Resolves to whether a session is closing, or has ended. */
+async function isClosed(id) {
+  const {sessions, missing} = await get('diagnostics', {view: 'sessions', filter: id});
+  const found = sessions.find(row => row.session === id);
+  return found ? found.state === 'closing' : missing.length === 0;
 }
 
 /** Repeats the request until the session has ended, because a new leader does not know of it. */

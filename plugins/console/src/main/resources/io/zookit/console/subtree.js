@@ -1,8 +1,9 @@
 // Dialogs for operations on a whole subtree: delete, export and import. Each runs in steps, so it can show progress and be canceled.
 
-import {ask, element, visible} from './dom.js';
+import {ask, element, visible, whileDisplayed} from './dom.js';
 import {count, plural} from './format.js';
-import {get, post, postChange, postOnce} from './server.js';
+import {get, post, postOnce} from './server.js';
+import {confirmed, deleteZnode} from './writes.js';
 
 /** The limit of ImportHandler. */
 const PART_BYTES = 512 << 10;
@@ -13,13 +14,15 @@ const COUNT_UNLIMITED = 2 ** 31 - 1;
 const choice = (name, label, checked = false) =>
   element('label', {class: 'choice'}, element('input', {type: 'checkbox', name, checked}), label);
 
+const countSubtree = async path => (await whileDisplayed(get('count', {path}))).count;
+
 /** Resolves to true if the subtree was deleted. */
 export async function deleteSubtree(znode) {
-  const {path, version} = znode;
-  const total = (await get('count', {path})).count;
+  const {path} = znode;
+  const total = await countSubtree(path);
   if (total === 1) {
     return ask(`Delete ${path}?`, [element('p', {}, 'This znode has no children.')], 'Delete',
-      () => postChange('delete', znode, {version}), {danger: true});
+      () => deleteZnode(znode), {danger: true});
   }
   const name = path.slice(path.lastIndexOf('/') + 1);
   const progress = element('p', {role: 'status'});
@@ -36,16 +39,16 @@ export async function deleteSubtree(znode) {
     if (visible(form.get('name')) !== visible(name)) {
       throw new Error('The name does not match.');
     }
-    const confirmed = form.has('growing') ? COUNT_UNLIMITED : total;
+    const agreed = form.has('growing') ? COUNT_UNLIMITED : total;
     for (let done = false; !done && !signal.aborted;) {
       progress.textContent = `Deleted ${count(deleted)} of ${count(Math.max(total, deleted))}…`;
-      const step = await postChange('delete', znode, {version, count: confirmed}).catch(failure => {
+      const step = await deleteZnode(znode, {count: agreed}).catch(failure => {
         growing.hidden &&= failure.status !== 409;
         progress.textContent = '';
         throw failure;
       });
-      deleted += step.deleted;
-      done = step.done;
+      deleted += step?.deleted ?? 0;
+      done = step?.done ?? true;
     }
   }, {danger: true});
 }
@@ -56,9 +59,30 @@ function download(name, parts) {
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
+/** Resolves to the parts of an export file, and to the last page, which has the counts. */
+async function readExport(path, total, progress, signal) {
+  try {
+    let page = await get('export', {path});
+    const parts = [new Blob([page.text])];
+    while (!page.done && !signal.aborted) {
+      const {exported, id} = page;
+      progress.textContent = `Exported ${count(exported)} of ${count(total)}…`;
+      page = await get('export', {id});
+      // A browser or a proxy repeats a request whose response was lost, and then gets the next page. The last page has a closing line.
+      if (page.text.split('\n').length - (page.done ? 2 : 1) < page.exported - exported) {
+        throw new Error('A part of the export was lost in transit. Export again.');
+      }
+      parts.push(new Blob([page.text]));
+    }
+    return {page, parts};
+  } finally {
+    progress.textContent = '';
+  }
+}
+
 /** Resolves to a message if the subtree was exported. */
 export async function exportSubtree(path) {
-  const total = (await get('count', {path})).count;
+  const total = await countSubtree(path);
   const name = `${path.slice(1).replace(/[^\w.-]+/g, '-').slice(-100) || 'root'}.jsonl`;
   const progress = element('p', {role: 'status'});
   return ask(`Export ${path}`, [
@@ -66,13 +90,7 @@ export async function exportSubtree(path) {
     element('p', {class: 'kind'}, 'Ephemeral znodes are omitted, and concurrent changes may be included in part. You can edit the file, and import it here or with zkCli.sh cp file:NAME PATH.'),
     progress,
   ], 'Export', async (_, signal) => {
-    let page = await get('export', {path});
-    const parts = [new Blob([page.text])];
-    while (!page.done && !signal.aborted) {
-      progress.textContent = `Exported ${count(page.exported)} of ${count(total)}…`;
-      page = await get('export', {id: page.id});
-      parts.push(new Blob([page.text]));
-    }
+    const {page, parts} = await readExport(path, total, progress, signal);
     if (page.exported === 0) {
       throw new Error(`${path} is ephemeral, so there is nothing to export.`);
     }
@@ -109,7 +127,7 @@ async function previewImport(file, parameters, progress, signal) {
     for (let at = 0; at < file.size; at += PART_BYTES) {
       signal.throwIfAborted();
       progress.textContent = `Uploading: ${Math.floor(100 * at / file.size)}%`;
-      await post('import', {id, step: 'upload'}, await file.slice(at, at + PART_BYTES).arrayBuffer());
+      await post('import', {id, step: 'upload', at}, await file.slice(at, at + PART_BYTES).arrayBuffer());
     }
     const counts = await importStep(id, 'preview', 'Comparing', progress, signal);
     signal.throwIfAborted();
@@ -124,8 +142,9 @@ async function previewImport(file, parameters, progress, signal) {
 /** Resolves to the target path and a message if a file was imported. */
 export async function importSubtree(path) {
   const progress = element('p', {role: 'status'});
+  const input = element('input', {type: 'file', name: 'file', required: true});
   const plan = await ask('Import a subtree', [
-    element('label', {}, 'File from Export or zkCli.sh cp', element('input', {type: 'file', name: 'file', required: true})),
+    element('label', {}, 'File from Export or zkCli.sh cp', input),
     element('label', {}, 'Target path, which becomes the top of the exported subtree',
       element('input', {name: 'path', value: path, required: true, autocomplete: 'off', spellcheck: 'false'})),
     choice('acl', 'Apply the ACLs in the file; otherwise new znodes are open to everyone', true),
@@ -133,7 +152,18 @@ export async function importSubtree(path) {
   ], 'Preview', async (form, signal) => {
     const parameters = {path: form.get('path'), ...form.has('acl') ? {} : {noAcl: true}};
     const file = form.get('file');
-    return {name: file.name, path: parameters.path, ...await previewImport(file, parameters, progress, signal)};
+    try {
+      return {name: file.name, path: parameters.path, ...await previewImport(file, parameters, progress, signal)};
+    } catch (failure) {
+      // A browser cannot read a file that has changed since it was chosen, so a corrected file must be chosen again.
+      const isUnreadable = failure instanceof DOMException;
+      if (!isUnreadable && failure.status !== 400) {
+        throw failure;
+      }
+      input.value = '';
+      input.focus();
+      throw new Error(isUnreadable ? `${file.name} has changed or cannot be read. Choose it again.` : `${failure.message} Correct this, and choose the file again.`);
+    }
   });
   return plan && confirmImport(plan).finally(() => void endImport(plan.id));
 }
@@ -150,7 +180,7 @@ function confirmImport({name, path, id, counts}) {
       counts.rehearsed < counts.missing && ` Quotas were checked for ${count(counts.rehearsed)} of the new znodes.`),
     progress,
   ], 'Import', async (form, signal) => {
-    const {created, overwritten, kept, refusedCounters} = await importStep(id, form.has('replace') ? 'replace' : 'create', 'Writing', progress, signal);
+    const {created, overwritten, kept, refusedCounters} = await confirmed(importStep(id, form.has('replace') ? 'replace' : 'create', 'Writing', progress, signal));
     const message = `Created ${plural(created, 'znode')}`
       + (overwritten ? `, and overwrote ${count(overwritten)} with different content` : '')
       + (kept ? `, and kept ${count(kept)} with different content.` : '.')

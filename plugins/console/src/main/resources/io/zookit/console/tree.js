@@ -88,6 +88,8 @@ export class Tree {
     this.wanted = new Map();
     this.loading = new Set();
     box.addEventListener('keydown', event => this.key(event));
+    // No button of the previous znode may be reached before the selected one is reported.
+    box.addEventListener('focusout', () => this.report());
   }
 
   clear() {
@@ -158,7 +160,7 @@ export class Tree {
 
   /** Expands the ancestors of a znode and selects it. If it does not exist, nothing is selected. */
   reveal(path) {
-    clearTimeout(this.telling);
+    this.unreported = undefined;
     return this.enqueue(async () => {
       let at = {branch: this.top, index: 0};
       let missing = true;
@@ -246,8 +248,16 @@ export class Tree {
     this.active = {...at, path};
     this.list.show(at.branch.rowOf(at.index));
     clearTimeout(this.telling);
-    if (tells && path) {
-      this.telling = setTimeout(() => this.shown(path), REST_MILLIS * 3);
+    this.unreported = tells && path;
+    this.telling = setTimeout(() => this.report(), REST_MILLIS * 3);
+  }
+
+  /** Reports the selected znode, unless that has been done. */
+  report() {
+    const path = this.unreported;
+    this.unreported = undefined;
+    if (path) {
+      this.shown(path);
     }
   }
 
@@ -271,8 +281,11 @@ export class Tree {
       'aria-setsize': branch.total,
       'aria-posinset': index + 1,
       'aria-expanded': opens ? String(open) : null,
-      'aria-selected': String(active && !this.active.missing),
-      click: () => this.go({branch, index}),
+      'aria-selected': String(active && !this.active.missing && this.active.path !== undefined),
+      click: () => {
+        this.go({branch, index});
+        this.report();
+      },
       dblclick: () => this.turn({branch, index}),
     },
     element('span', {

@@ -1,15 +1,16 @@
 // The selected znode: its value, stat, ACL and history, and the actions that change it.
 
 import {aclTable, editAcl} from './acl.js';
-import {ask, confirmDiscard, element, notice, told, visible} from './dom.js';
+import {ask, confirmDiscard, element, notice, told, visible, whileDisplayed} from './dom.js';
 import {Editor, highlight} from './editor.js';
 import {childOf, count, dateTime, parentOf, plural} from './format.js';
 import {HistoryView, undelete} from './history.js';
 import {sessionLink} from './links.js';
-import {get, post, postChange} from './server.js';
+import {get, post} from './server.js';
 import {ownersReport} from './sessions.js';
 import {deleteSubtree, exportSubtree, importSubtree} from './subtree.js';
 import {bytesOf, editable, unpacked, written} from './values.js';
+import {findZnode, setData, wasSetTo, znodeCreator} from './writes.js';
 
 const change = (millis, zxid) => millis > 0 ? `${dateTime(millis)} · zxid ${zxid}` : `zxid ${zxid}`;
 
@@ -28,12 +29,11 @@ const languageOf = kind => kind.endsWith('JSON') ? 'json' : kind.endsWith('XML')
 
 /** Rejects if any znode of a subtree cannot be deleted. */
 async function checkDeletion(path) {
-  try {
-    for (let step = await post('preview-delete', {path}); !step.done; step = await post('preview-delete', {id: step.id})) {
-      notice(`Checking the permissions below ${path}: ${plural(step.checked, 'znode')} so far…`, true);
-    }
-  } catch (failure) {
+  const preview = parameters => whileDisplayed(post('preview-delete', parameters).catch(failure => {
     throw new Error(`Cannot delete ${path}. ${failure.message} Nothing was deleted.`);
+  }));
+  for (let step = await preview({path}); !step.done; step = await preview({id: step.id})) {
+    notice(`Checking the permissions below ${path}: ${plural(step.checked, 'znode')} so far…`, true);
   }
   notice('');
 }
@@ -56,8 +56,16 @@ export class ZnodeView {
     return this.editor?.dirty ?? false;
   }
 
-  /** Discards an edit, and the results of requests that are still running. */
+  /** Disables the displayed content, which stays until the next one replaces it. */
   close() {
+    for (const part of this.box.children) {
+      part.setAttribute('aria-disabled', 'true');
+    }
+    this.discard();
+  }
+
+  /** Discards an edit, and the results of requests that are still running. */
+  discard() {
     this.editor?.close();
     this.editor = null;
     this.znode = undefined;
@@ -95,9 +103,16 @@ export class ZnodeView {
     await ownersReport(box).show({path, filter: ''});
   }
 
-  async show(path) {
-    const run = this.close();
+  show(path) {
+    this.close();
     this.path = path;
+    return this.reload();
+  }
+
+  /** Loads the displayed znode again. Its buttons remain usable. */
+  async reload() {
+    const {path} = this;
+    const run = this.discard();
     let znode;
     try {
       znode = await get('znode', {path});
@@ -145,7 +160,7 @@ export class ZnodeView {
       text,
       heading('Stat'),
       statList(znode),
-      heading('ACL', writes && button('Edit ACL', async () => await editAcl(znode, this.visitor.user) && this.show(path))),
+      heading('ACL', writes && button('Edit ACL', async () => await editAcl(znode, this.visitor.user) && this.navigate('znodes', path))),
       aclTable(znode.acl));
     text.scrollTop = scrollTop;
     await highlight(text, languageOf(value.kind));
@@ -159,19 +174,14 @@ export class ZnodeView {
       return;
     }
     if (this.editor) {
-      // The stat is also missing if the login has ended, and the znode is protected.
-      const changed = stat ? stat.mzxid !== znode.mzxid : await get('znode', {path}).then(() => false, failure => failure.status === 404);
-      // While the editor is saving, the change may be its own.
-      if (this.znode === znode && this.editor?.readOnly === false) {
-        this.conflict.hidden = !changed;
-      }
+      await this.checkEdit(stat);
     } else if (znode === null) {
       if (stat || !this.settled) {
-        await this.show(path);
+        await this.reload();
         await (this.znode && this.appeared(path));
       }
     } else if (stat?.mzxid !== znode.mzxid || stat.aversion !== znode.aversion) {
-      await this.show(path);
+      await this.reload();
     } else if (stat.pzxid !== znode.pzxid) {
       // Only the children have changed. The value stays in place, with any text that the user has selected.
       const {children, cversion, pzxid} = await get('znode', {path}).catch(() => znode);
@@ -181,16 +191,67 @@ export class ZnodeView {
     }
   }
 
+  /** Shows whether another client has changed the znode that is being edited. */
+  async checkEdit(stat) {
+    const {editor, path} = this;
+    // While the editor is saving, the change may be its own.
+    if (editor.readOnly) {
+      return;
+    }
+    if (stat && stat.mzxid !== this.znode.mzxid && await this.findLostSave()) {
+      notice(`The earlier save of ${path} was applied.`, true);
+      await (editor.dirty || editor.readOnly || this.show(path));
+    }
+    const {znode} = this;
+    if (this.editor !== editor) {
+      return;
+    }
+    // The stat is also missing if the login has ended, and the znode is protected.
+    const changed = stat ? BigInt(stat.mzxid) > BigInt(znode.mzxid) : await findZnode(path).then(found => !found, () => false);
+    if (this.editor === editor && this.znode === znode && !editor.readOnly) {
+      this.conflict.hidden = !changed;
+    }
+  }
+
+  /** Resolves to whether a save that seemed to fail has been applied. The edit then continues from its result. */
+  async findLostSave() {
+    const {editor, znode, failedSaves} = this;
+    const current = failedSaves.length > 0 && await findZnode(znode.path);
+    const applied = failedSaves.find(({data}) => wasSetTo(data, znode, current));
+    if (!applied || this.editor !== editor || this.znode !== znode) {
+      return false;
+    }
+    this.znode = current;
+    this.failedSaves = [];
+    editor.original = applied.text;
+    return true;
+  }
+
+  /** Saves the editor's data. A conflict with an earlier save of the same editor is no conflict. */
+  async write(data) {
+    const {editor, znode} = this;
+    try {
+      await setData(znode, data);
+    } catch (failure) {
+      await (failure.status === 409 && this.editor === editor && this.findLostSave());
+      if (failure.status !== 409 || this.editor !== editor || this.znode === znode) {
+        throw failure;
+      }
+      await setData(this.znode, data);
+    }
+  }
+
   async edit(znode, bytes, value) {
     const old = editable(bytes);
     const editor = await Editor.create(old.text, old.hex ? 'hex' : languageOf(value.kind));
-    if (this.path !== znode.path || this.editor) {
+    if (this.path !== znode.path || this.editor || !this.box.querySelector('pre.ace-zookit:not([aria-disabled])')) {
       editor.close();
       return;
     }
-    this.close();
+    this.discard();
     this.znode = znode;
     this.editor = editor;
+    this.failedSaves = [];
     this.conflict = element('p', {class: 'callout warn', role: 'alert', hidden: true},
       'Another client has modified or deleted this znode, so your edit cannot be saved. Copy your text, then select Cancel to load the current value.');
     const save = async () => {
@@ -198,16 +259,24 @@ export class ZnodeView {
       if (error && !await ask('Save invalid JSON?', [element('p', {}, error)], 'Save anyway', () => true, {danger: true})) {
         return;
       }
-      const data = written(editor.text, old);
+      // The user may have left while the question was open.
+      if (this.editor !== editor) {
+        return;
+      }
+      const {text} = editor;
+      const data = written(text, old);
       // Text that is typed from now on would not be saved.
       editor.readOnly = true;
-      await postChange('set', znode, {version: znode.version}, data).catch(failure => {
+      try {
+        await this.write(data);
+      } catch (failure) {
         if (this.editor === editor) {
           editor.readOnly = false;
+          this.failedSaves.push({text, data});
           this.conflict.hidden &&= failure.status !== 409;
         }
         throw failure;
-      });
+      }
       if (this.editor === editor) {
         await this.show(znode.path);
       }
@@ -223,13 +292,14 @@ export class ZnodeView {
   async create(parent) {
     const name = element('input', {name: 'name', required: true, autocomplete: 'off'});
     const value = element('textarea', {name: 'value', spellcheck: 'false', rows: 5});
+    const create = znodeCreator();
     const path = await ask(`New child of ${parent}`, [
       element('label', {}, 'Name', name),
       element('label', {}, 'Value', value),
       element('label', {class: 'choice'}, element('input', {type: 'checkbox', name: 'own'}), 'Restrict access to my user'),
     ], 'Create', async form => {
       const path = childOf(parent, name.value);
-      await post('create', form.has('own') ? {path, own: true} : {path}, value.value);
+      await create(path, new TextEncoder().encode(value.value), form.has('own'));
       return path;
     }, {dirty: () => value.value !== ''});
     if (path) {

@@ -391,8 +391,20 @@ class SubtreeOperationsTest {
     }
 
     @Test
+    void aRepeatedPartOfAnUploadIsIgnored() {
+        String first = line("/", "top", OPEN);
+        String size = Integer.toString(first.length() + END.length());
+        String id = field("id", ann.post(API + "import", "", "step", "start", "path", "/app", "size", size));
+        for (String part : List.of(first, first, END, END)) {
+            String at = Integer.toString(part.equals(END) ? first.length() : 0);
+            assertPage(200, "", ann.post(API + "import", part, "id", id, "step", "upload", "at", at));
+        }
+        assertPage(200, "\"rehearsed\":1", ann.post(API + "import", "", "id", id, "step", "preview"));
+    }
+
+    @Test
     void earlierDataRequiresALogin() {
-        for (String name : List.of("history", "deletions", "earlier")) {
+        for (String name : List.of("history", "deletions")) {
             assertPage(403, "requires the login", guest.get(API + name, "path", "/"));
         }
     }

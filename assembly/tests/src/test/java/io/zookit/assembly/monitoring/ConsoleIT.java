@@ -19,12 +19,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
@@ -166,9 +168,9 @@ class ConsoleIT {
     @AfterEach
     void assertNoBrowserErrors() {
         List<String> complaints = new ArrayList<>(browser.complaints());
-        // Tests provoke denials, conflicts and missing znodes, and a logout interrupts a running poll.
+        // Tests provoke invalid input, denials, conflicts and missing znodes, and a logout interrupts a running poll.
         complaints.removeIf(
-                each -> each.matches("(?s).*status of (401|403|404|409|503).*") && each.contains("/console/api/"));
+                each -> each.matches("(?s).*status of (400|401|403|404|409|503).*") && each.contains("/console/api/"));
         browser.complaints().clear();
         assertEquals(List.of(), complaints);
     }
@@ -411,10 +413,7 @@ class ConsoleIT {
         edit("Tables");
         browser.value("(save => [save.click(), save.click()])(" + browser.awaitElement("#znode button", "Save") + ")");
         browser.awaitText("#znode dl", "data 1 ");
-        assertEquals(
-                1,
-                browser.value(
-                        "performance.getEntriesByType('resource').filter(each => each.name.includes('api/set')).length"));
+        assertEquals(1, requestCount("api/set"));
         assertEquals(true, browser.value("document.getElementById('notice').hidden"));
 
         // If the first click opens a dialog, the second one must not confirm it.
@@ -425,6 +424,246 @@ class ConsoleIT {
         browser.clickWithMouse("dialog button.main", "Delete", 1);
         browser.awaitText("#notice", "Deleted /shop/title");
         logOut();
+    }
+
+    /** Holds back the requests whose URL contains a text, until the page's function {@code release} is called. */
+    private static void holdRequests(String part) {
+        browser.value("""
+                void ((send, part, released) => {
+                  globalThis.held = 0;
+                  globalThis.fetch = async (url, options) => {
+                    if (url.includes(part)) {
+                      held++;
+                      await released;
+                    }
+                    return send(url, options);
+                  };
+                })(fetch, %s, new Promise(resolve => globalThis.release = resolve))""".formatted(Chromium.quoted(part)));
+    }
+
+    /**
+     * Delivers the next request whose URL contains a text, but loses its response.
+     *
+     * @param staysOffline whether all further requests fail, until the page's variable {@code offline} is reset
+     */
+    private static void loseResponse(String part, boolean staysOffline) {
+        browser.value("""
+                void ((send, part, staysOffline) => {
+                  globalThis.fetch = async (url, options) => {
+                    const response = !globalThis.offline && await send(url, options);
+                    if (response && !(part && url.includes(part))) {
+                      return response;
+                    }
+                    if (response) {
+                      part = null;
+                      globalThis.offline = staysOffline;
+                    }
+                    throw new TypeError('Failed to fetch');
+                  };
+                })(fetch, %s, %s)""".formatted(Chromium.quoted(part), staysOffline));
+    }
+
+    private static String data(String path) throws Exception {
+        return Client.text(client.zk().getData(path, false, null));
+    }
+
+    @Test
+    void noActionAppliesToAZnodeThatTheUserHasLeft() throws Exception {
+        String deleteButton =
+                "[...document.querySelectorAll('#znode button')].find(each => each.textContent === 'Delete')";
+        logIn();
+        value("/config/motd");
+        holdRequests("api/znode");
+        browser.click("#tree [role=treeitem]", "since");
+        browser.value(deleteButton + ".click()");
+        browser.until("held > 0 && getComputedStyle(document.querySelector('#znode pre')).opacity < 1");
+        browser.screenshot("loading");
+        browser.value("release()");
+        browser.awaitText("#znode h2", "/config/since");
+        assertEquals(0, requestCount("api/preview-delete"));
+
+        holdRequests("api/count");
+        browser.value("void (globalThis.pressed = " + deleteButton + ").click()");
+        browser.until("held > 0");
+        browser.click("#tree [role=treeitem]", "counter");
+        browser.awaitText("#znode h2", "/config/counter");
+        browser.value("release()");
+        browser.until("!pressed.ariaDisabled");
+        assertEquals(
+                true, browser.value("!document.querySelector('dialog') && document.getElementById('notice').hidden"));
+        logOut();
+    }
+
+    private static Object requestCount(String part) {
+        return browser.value("performance.getEntriesByType('resource').filter(each => each.name.includes("
+                + Chromium.quoted(part) + ")).length");
+    }
+
+    @Test
+    void aWriteWhoseResponseIsLostSucceeds() throws Exception {
+        logIn("super");
+        value("/shop");
+        browser.click("#znode button", "New child");
+        browser.type("title");
+        loseResponse("api/create", false);
+        browser.click("dialog button", "Create");
+        browser.awaitText("#znode h2", "/shop/title");
+
+        edit("Tables");
+        loseResponse("api/set", false);
+        browser.click("#znode button", "Save");
+        browser.awaitText("#znode dl", "data 1 ");
+
+        browser.click("#znode button", "History");
+        browser.click(".changes button", "Revert");
+        loseResponse("api/set", false);
+        browser.click("dialog button", "Revert");
+        browser.awaitText("#notice", "Reverted /shop/title");
+
+        value("/shop");
+        browser.click("#znode button", "New child");
+        browser.type("title");
+        browser.click("dialog button", "Create");
+        browser.awaitText("dialog", "/shop/title already exists");
+
+        value("/shop/title");
+        browser.click("#znode button", "Delete");
+        loseResponse("api/delete", false);
+        browser.click("dialog button.main", "Delete");
+        browser.awaitText("#notice", "Deleted /shop/title");
+
+        open("history/shop/title");
+        browser.click(".changes button", "Undelete");
+        loseResponse("dryRun=false", false);
+        browser.click("dialog button", "Restore");
+        browser.awaitText("dialog", "may or may not have been applied");
+        browser.click("dialog button", "Restore");
+        browser.awaitText("#notice", "1 znode had been restored already");
+        logOut();
+    }
+
+    @Test
+    void aSaveThatCannotBeConfirmedAtOnceIsNotBlamedOnAnotherClient() throws Exception {
+        create(client.zk(), "/shop/title", "Chairs");
+        logIn();
+        value("/shop/title");
+        saveIntoOutage("Tables");
+        browser.screenshot("unconfirmed");
+        browser.value("offline = false");
+        browser.awaitText("#notice", "The earlier save of /shop/title was applied");
+        browser.awaitText("#znode dl", "data 1 ");
+
+        // The user continues to type, and saves before a poll has noticed the earlier save.
+        holdRequests("api/stats");
+        saveIntoOutage("Sofas");
+        browser.value(EDITOR + ".setValue('Sofas and beds')");
+        browser.value("offline = false");
+        browser.click("#znode button", "Save");
+        browser.awaitText("#znode dl", "data 3 ");
+        assertEquals("Sofas and beds", data("/shop/title"));
+        logOut();
+    }
+
+    private static void saveIntoOutage(String text) {
+        edit(text);
+        loseResponse("api/set", true);
+        browser.click("#znode button", "Save");
+        browser.awaitText("#notice", "may or may not have been applied");
+    }
+
+    @Test
+    void aCorrectedFileIsPreviewedAgain(@TempDir Path files) throws Exception {
+        String top = "{\"path\":\"/\",\"data\":\"top\",\"acl\":[\"world:anyone:cdrwa\"]}\n";
+        String end = "{\"zookit\":\"end of export\"}\n";
+        Path file = Files.writeString(files.resolve("app.jsonl"), top + "{\n" + end);
+        logIn();
+        browser.click("#znode button", "Import");
+        browser.chooseFile(file);
+        browser.value("document.querySelector('dialog [name=path]').value = '/missing/app'");
+        browser.click("dialog button", "Preview");
+        browser.awaitText("dialog [role=alert]", "choose the file again");
+        browser.screenshot("import-invalid");
+
+        // The file stays chosen after a mistake in the target, and then changes.
+        browser.chooseFile(Files.writeString(file, top + end));
+        browser.click("dialog button", "Preview");
+        browser.awaitText("dialog [role=alert]", "/missing");
+        Files.writeString(file, top + top.replace("\"/\"", "\"/child\"") + end);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000));
+        browser.value("document.querySelector('dialog [name=path]').value = '/shop/app'");
+        browser.click("dialog button", "Preview");
+        browser.awaitText("dialog [role=alert]", "app.jsonl has changed");
+
+        browser.chooseFile(file);
+        browser.click("dialog button", "Preview");
+        browser.awaitText("dialog", "New znodes2");
+        browser.click("dialog button", "Import");
+        browser.awaitText("#notice", "Created 2 znodes.");
+        logOut();
+    }
+
+    @Test
+    void aRevertInsideAMultiRestoresTheValueThatItsCardShows() throws Exception {
+        String path = "/locks/batch";
+        client.zk()
+                .multi(List.of(
+                        Op.create(path, Client.bytes("one\r\n"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                        Op.setData(path, Client.bytes("two\r\n"), -1),
+                        Op.delete(path, -1),
+                        Op.create(path, Client.bytes("three\r\n"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                        Op.setData(path, Client.bytes("four\r\n"), -1),
+                        Op.setData(path, Client.bytes("five\r\n"), -1)));
+        logIn("super");
+        for (List<String> change : List.of(List.of("one", "two"), List.of("four", "five"), List.of("three", "four"))) {
+            open("history" + path);
+            String diff = "-" + change.get(0) + "\n+" + change.get(1) + "\n";
+            browser.value(browser.awaitElement(".changes li", diff) + ".querySelector('button').click()");
+            browser.click("dialog button", "Revert");
+            browser.awaitText("#notice", "Reverted " + path);
+            assertEquals(change.get(0) + "\r\n", data(path));
+        }
+        assertEquals(false, browser.value("document.querySelector('.changes').textContent.includes('Undelete')"));
+        browser.screenshot("multi");
+        value(path);
+        logOut();
+    }
+
+    @Test
+    void aPersistentWatchCountsOnceAndAClosedSessionLeavesNoError() throws Exception {
+        try (Client doomed = Client.connect(server)) {
+            String id = "0x" + Long.toHexString(doomed.zk().getSessionId());
+            doomed.zk().addWatch("/shop", AddWatchMode.PERSISTENT);
+            doomed.zk().getData("/locks", true, null);
+            doomed.zk().getChildren("/locks", true);
+            logIn("super");
+            open("sessions/" + id);
+            browser.awaitText("#sessions dl", "Watches3");
+            assertEquals("Watched paths", browser.value("document.querySelector('#sessions h3').textContent"));
+            browser.click("#sessions button", "Close session");
+            browser.click("dialog [name=now]", "");
+            loseResponse("api/close-session", false);
+            browser.click("dialog button", "Close session");
+            browser.awaitText("#notice", "Session " + id + " has ended");
+            browser.screenshot("session-closed");
+            assertEquals(0, browser.value("document.querySelectorAll('#sessions [role=alert]').length"));
+            assertEquals(
+                    false,
+                    browser.value("document.querySelector('#sessions tbody').textContent.includes('" + id + "')"));
+        }
+        value("/config");
+        logOut();
+    }
+
+    @Test
+    void anEmptyOrFailedSearchEnds() {
+        value("/");
+        loseResponse("api/search", false);
+        search("order", false);
+        browser.awaitText("#found", "The search failed");
+        search(" ", false);
+        assertEquals(
+                true,
+                browser.value("document.getElementById('found').hidden && document.getElementById('notice').hidden"));
     }
 
     @Test
@@ -702,6 +941,23 @@ class ConsoleIT {
         }
         assertEquals(-1, Files.mismatch(exported, copy));
         logOut();
+    }
+
+    @Test
+    void anExportThatLacksAPageFails() {
+        value("/jobs");
+        browser.click("#znode button", "Export");
+        // Repeat one request, as a proxy does if the response is lost.
+        browser.value("""
+                void (send => globalThis.fetch = async (url, options) => {
+                  if (url.includes('export?id')) {
+                    globalThis.fetch = send;
+                    await send(url, options).then(response => response.text());
+                  }
+                  return send(url, options);
+                })(fetch)""");
+        browser.click("dialog button", "Export");
+        browser.awaitText("dialog", "A part of the export was lost");
     }
 
     private static void assertFits(boolean dark) {

@@ -93,7 +93,7 @@ class HttpAccessIT {
         classify(
                 Access.PRIVILEGED,
                 "/console/api/",
-                "close-session continue-close-session deletions diagnostics earlier history undelete");
+                "close-session continue-close-session deletions diagnostics history undelete");
         classify(Access.PRIVILEGED, "/", "history");
         classify(Access.PRIVILEGED, "/history/", "changes deletions range undelete znodes");
     }

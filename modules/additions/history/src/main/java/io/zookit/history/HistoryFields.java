@@ -37,13 +37,26 @@ public final class HistoryFields {
         return fields;
     }
 
-    /** Returns the fields of changes in reverse order, each with a diff of limited length. */
-    public static List<Map<String, @Nullable Object>> newestFirst(List<ZnodeChange> changes) {
-        List<Map<String, @Nullable Object>> fields = new ArrayList<>();
-        for (int i = changes.size() - 1; i >= 0; i--) {
-            fields.add(of(changes.get(i), changes.get(i).diff(DIFF_LINES_MAX)));
+    /**
+     * Returns the fields of changes in reverse order, each with a diff of limited length.
+     *
+     * @param withData whether to add the data before each change, which may have existed only inside a multi
+     */
+    public static List<Map<String, @Nullable Object>> newestFirst(List<ZnodeChange> changes, boolean withData) {
+        List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+        for (ZnodeChange change : changes.reversed()) {
+            Map<String, @Nullable Object> fields = of(change, change.diff(DIFF_LINES_MAX));
+            PastZnode before = change.before();
+            if (withData && before != null) {
+                fields.put("dataBefore", base64(before));
+            }
+            rows.add(fields);
         }
-        return fields;
+        return rows;
+    }
+
+    private static @Nullable String base64(PastZnode znode) {
+        return znode.data() == null ? null : Base64.getEncoder().encodeToString(znode.data());
     }
 
     /** Returns the fields of a change. */
@@ -76,7 +89,7 @@ public final class HistoryFields {
         long owner = stat.ephemeralOwner();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("path", znode.path());
-        fields.put("data", znode.data() == null ? null : Base64.getEncoder().encodeToString(znode.data()));
+        fields.put("data", base64(znode));
         fields.put("acl", HistoryText.acl(znode.acl()));
         fields.put("type", znode.type());
         fields.put("ttlMillis", EphemeralOwner.isTtl(owner) ? EphemeralOwner.ttlMillis(owner) : null);

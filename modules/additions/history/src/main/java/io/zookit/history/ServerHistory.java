@@ -101,6 +101,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
         boolean recursive = flag(parameters, "recursive", false);
         Moment before = moment(parameters, "before");
         Moment since = pastMoment(parameters, "since");
+        boolean withData = flag(parameters, "data", false);
         int limit = (int) number(parameters, "limit", CHANGES_DEFAULT, CHANGES_MAX);
         return query((history, fields) -> {
             NewestChanges newest = new NewestChanges(limit, heapBytesMax / RESPONSE_DIVISOR);
@@ -109,7 +110,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
             fields.put("range", HistoryFields.of(history.range()));
             fields.put("more", newest.hasOlder());
             fields.put("omitted", newest.omittedOfTransaction());
-            fields.put("changes", HistoryFields.newestFirst(newest.changes()));
+            fields.put("changes", HistoryFields.newestFirst(newest.changes(), withData));
         });
     }
 
