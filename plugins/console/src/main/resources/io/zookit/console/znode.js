@@ -301,7 +301,7 @@ export class ZnodeView {
       const path = childOf(parent, name.value);
       await create(path, new TextEncoder().encode(value.value), form.has('own'));
       return path;
-    }, {dirty: () => value.value !== ''});
+    }, {dirty: () => name.value !== '' || value.value !== ''});
     if (path) {
       await this.navigate('znodes', path);
     }

@@ -525,6 +525,9 @@ class ConsoleIT {
         browser.type("title");
         browser.click("dialog button", "Create");
         browser.awaitText("dialog", "/shop/title already exists");
+        browser.click("dialog button", "Cancel");
+        browser.click("dialog button", "Discard");
+        browser.until("!document.querySelector('dialog')");
 
         value("/shop/title");
         browser.click("#znode button", "Delete");
