@@ -14,6 +14,7 @@ module io.zookit.cli {
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires info.picocli;
+    requires jdk.unsupported;
     requires static io.zookit.history;
     requires static org.jspecify;
 

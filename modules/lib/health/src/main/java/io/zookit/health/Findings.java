@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the problems of one member that need an operator's attention. */
-final class Findings {
+public final class Findings {
     private static final long LAG_MAX = 10_000;
 
     /** The default {@code syncLimit}. A log that is stalled for less time is treated as slow. */
@@ -29,7 +29,7 @@ final class Findings {
     }
 
     /** Returns whether a member serves, could rejoin after another one's failure, and commit writes to correct data. */
-    static boolean isReliable(Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
+    public static boolean isReliable(Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
         MemberStatus report = member.report();
         return member.inQuorum()
                 && !member.diverged()

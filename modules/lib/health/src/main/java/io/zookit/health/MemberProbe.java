@@ -32,9 +32,7 @@ final class MemberProbe {
         if (!srvr.isValid()) {
             throw new ProbeException(ProbeException.Kind.REJECTED, rejectionReason(srvr));
         }
-        // Only a Zookit server that is loading its data adds a second line.
-        Optional<String> progress =
-                version == null ? srvr.text().lines().skip(1).findFirst() : Optional.empty();
+        Optional<String> progress = srvr.progress();
         if (progress.isPresent()) {
             MemberStatus starting = MemberStatusCodec.of(MemberState.STARTING, null, null);
             return Observation.of(server, starting, MemberStatusCodec.printable(progress.get()));

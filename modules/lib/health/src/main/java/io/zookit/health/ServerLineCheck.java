@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Compares each voter's server lines with the ensemble's. A voter with other lines may be unable to elect the next leader. */
-final class ServerLineCheck {
+public final class ServerLineCheck {
     private ServerLineCheck() {}
 
     /** Returns the leader's membership. If that may be outdated, the verified one of a follower replaces it. */
@@ -28,7 +28,8 @@ final class ServerLineCheck {
     }
 
     /** Returns the differences of a voter. One with another version is not compared, because votes spread the newer membership. */
-    static List<String> differences(Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig reference) {
+    public static List<String> differences(
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig reference) {
         EnsembleConfig own = member.report().verifiedConfig().orElse(null);
         if (!member.voter()
                 || own == null

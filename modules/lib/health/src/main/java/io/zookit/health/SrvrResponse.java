@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,11 @@ public record SrvrResponse(String text) {
     /** Returns whether this is the response of a ZooKeeper server, serving or not, that allows the command. */
     public boolean isValid() {
         return version() != null || text.startsWith("This ZooKeeper instance is not currently serving requests");
+    }
+
+    /** Returns the progress of a Zookit server that is loading its data. No other server adds a second line to a response without a version. */
+    public Optional<String> progress() {
+        return isValid() && version() == null ? text.lines().skip(1).findFirst() : Optional.empty();
     }
 
     /** Returns the version, without the build date. */

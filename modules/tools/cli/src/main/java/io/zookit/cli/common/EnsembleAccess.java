@@ -142,13 +142,13 @@ public final class EnsembleAccess {
         return client.sessionId() >>> SERVER_SHIFT == (serverId & 0xff);
     }
 
-    /** Returns the status, including a server that is not a member yet. */
-    public EnsembleStatus statusWith(Endpoint other) throws InterruptedException {
-        return collector.collect(serversWith(other));
+    /** Returns the status, including servers that are not members yet. */
+    public EnsembleStatus statusWith(Endpoint... others) throws InterruptedException {
+        return collector.collect(serversWith(others));
     }
 
-    private List<Endpoint> serversWith(Endpoint other) {
-        return Stream.concat(servers.stream(), Stream.of(other)).distinct().toList();
+    private List<Endpoint> serversWith(Endpoint... others) {
+        return Stream.concat(servers.stream(), Stream.of(others)).distinct().toList();
     }
 
     /**
@@ -264,7 +264,7 @@ public final class EnsembleAccess {
      * Waits for the response to an administrative request.
      *
      * @return true if it has succeeded, false if the connection was lost and the outcome is unknown
-     * @throws ToolException if it was rejected or not sent
+     * @throws ToolException if it was rejected or not sent. Its cause has the error code
      */
     public static boolean confirmed(CompletableFuture<?> request) {
         try {
@@ -274,7 +274,9 @@ public final class EnsembleAccess {
             if (failure.mayHaveHappened()) {
                 return false;
             }
-            throw refusal(explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+            ToolException refused = refusal(explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+            refused.initCause(failure);
+            throw refused;
         } catch (IllegalStateException failure) {
             throw failure.getCause() instanceof ToolException refused ? refused : failure;
         }

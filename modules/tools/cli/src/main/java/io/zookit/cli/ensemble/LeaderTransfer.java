@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Requests a leader transfer and waits for its result. */
-record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
+public record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
     /** Returns the voter that is best suited as the next leader: not drained or diverged, reliable if possible, and with the least lag. */
     static Optional<Long> successor(EnsembleStatus status) {
         return status.members().stream()
@@ -36,7 +36,7 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
     }
 
     /** Returns whether an election could lose a member, or make a diverged one the leader in place of the current one. */
-    static boolean electionIsRisky(EnsembleStatus status) {
+    public static boolean electionIsRisky(EnsembleStatus status) {
         return status.electionLosesMember()
                 || status.members().stream().anyMatch(member -> member.voter() && member.diverged() && !member.leads());
     }

@@ -31,7 +31,7 @@ interface Environment extends Terminal {
     /** Runs the operator's command that stops or starts a server at an address, and returns its exit code. */
     int run(Action action, ServerKind kind, Endpoint address);
 
-    /** Prompts the operator to choose one of the words. Without input, returns the first. */
+    /** Prompts the operator to choose one of the words. Without input, or after Ctrl-C, returns the first. */
     String choose(String question, List<String> words);
 
     /** An operation on a server. */

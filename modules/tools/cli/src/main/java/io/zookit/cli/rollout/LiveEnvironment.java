@@ -148,15 +148,18 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
 
     @Override
     public String choose(String question, List<String> choices) {
-        if (operatorInput.isEmpty()) {
-            return choices.get(0);
-        }
+        return operatorInput.isEmpty() || interruptions() > 0
+                ? choices.getFirst()
+                : prompting(() -> ask(question, choices, operatorInput.get()));
+    }
+
+    private String ask(String question, List<String> choices, BufferedReader input) {
         while (true) {
             print(question);
             output.print(String.join(" / ", choices) + "? ");
             output.flush();
             try {
-                String line = operatorInput.get().readLine();
+                String line = input.readLine();
                 String answer = line == null ? choices.getFirst() : line.strip();
                 if (choices.contains(answer)) {
                     return answer;

@@ -38,6 +38,9 @@ final class Takeover {
     private final Environment environment;
     private final Rollout<Ensemble> rollout;
 
+    /** Whether a member was stopped and does not serve yet, so that Ctrl-C must wait. */
+    private boolean memberMayBeDown;
+
     /**
      * @param addresses the addresses of all members, including observers
      * @param timeoutMillis how long a member may take to stop, start or catch up
@@ -49,6 +52,7 @@ final class Takeover {
     }
 
     private Ensemble queryEnsemble() {
+        environment.checkInterruption(memberMayBeDown);
         return Ensemble.query(addresses, environment::status);
     }
 
@@ -115,6 +119,7 @@ final class Takeover {
         List<String> failed = new ArrayList<>();
         List<String> unmeasured = new ArrayList<>();
         for (Endpoint address : queryEnsemble().toBecome(ServerKind.ZOOKIT)) {
+            environment.checkInterruption(false);
             environment.print("Checking the configuration of " + address + ".");
             CheckResult result = environment.check(check, address);
             if (check == Action.DERIVED_CHECK && !result.isConclusive()) {
@@ -255,6 +260,7 @@ final class Takeover {
                 if (!lacksClients && !undoStep(migration)) {
                     return false;
                 }
+                memberMayBeDown = false;
                 String proceed = lacksClients ? CONTINUE : RETRY;
                 String answer = environment.choose(
                         "end: exit; %s: %s; back: migrate all members to %s again"
@@ -353,6 +359,8 @@ final class Takeover {
                             before.voters() - (votes ? 1 : 0),
                             before.voters(),
                             hasGroups(membership) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
+            environment.checkInterruption(false);
+            memberMayBeDown = true;
             stop(address, target.other());
             runCommand(Action.START, target, address);
             if (startsStandalone(address, target)) {
@@ -361,6 +369,7 @@ final class Takeover {
             if (target == ServerKind.APACHE) {
                 requireSameVoters(address, membership);
             }
+            memberMayBeDown = false;
         }
 
         @Override
@@ -428,6 +437,7 @@ final class Takeover {
         if (state.filter(report -> ServerKind.of(report) == kind).isPresent()) {
             return true;
         }
+        memberMayBeDown = true;
         try {
             // Stop the other kind of server, because that server may still be starting. The stop command is harmless if
             // that server is not running.
@@ -448,6 +458,8 @@ final class Takeover {
         } catch (ToolException failure) {
             environment.print(address + " needs manual recovery: " + failure.getMessage() + ".");
             return false;
+        } finally {
+            memberMayBeDown = false;
         }
     }
 }

@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
             "A check that is derived from systemctl covers the unit's configuration but not its data, and"
                     + " refuses a unit that would start a standalone server. It only warns if ZOOCFG or an"
                     + " EnvironmentFile may select the configuration.",
+            "Ctrl-C completes the current member's step. A second one ends the running command.",
             "Exit codes: 0 all members migrated, 1 migration incomplete, 2 invalid arguments."
         },
         mixinStandardHelpOptions = true)
@@ -103,7 +104,7 @@ public final class TakeoverCommand extends EnsembleCommand {
         commands.put(
                 new Purpose(check, ServerKind.ZOOKIT), checkZookit != null ? checkZookit : derived.orElse(NO_CHECK));
         long timeoutMillis = TimeUnit.SECONDS.toMillis(patienceSeconds);
-        Environment environment;
+        LiveEnvironment environment;
         Takeover takeover;
         try {
             ConnectionSettings connection = connection();
@@ -117,6 +118,19 @@ public final class TakeoverCommand extends EnsembleCommand {
         } catch (IllegalArgumentException wrong) {
             throw invalid(String.valueOf(wrong.getMessage()));
         }
+        return environment.deferringSignals(() -> {
+            try {
+                return migrate(takeover, environment, check, derived, onlyPlans);
+            } catch (Interruption interruption) {
+                environment.print("Stopped: " + interruption.getMessage()
+                        + " To continue, repeat the command. Without --yes, it offers to start a member that is down.");
+                return ExitCodes.FINDINGS;
+            }
+        });
+    }
+
+    private int migrate(
+            Takeover takeover, Environment environment, Action check, Optional<String> derived, boolean onlyPlans) {
         ServerKind target = back ? ServerKind.APACHE : ServerKind.ZOOKIT;
         if (!takeover.plan(target) && (onlyPlans || !takeover.startMissing() || !takeover.plan(target))) {
             return ExitCodes.FINDINGS;

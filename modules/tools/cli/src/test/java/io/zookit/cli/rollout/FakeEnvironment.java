@@ -58,6 +58,10 @@ final class FakeEnvironment implements Environment {
     /** The session passwords on Zookit members, by time. */
     LongFunction<PasswordStatus> passwords = millis -> PasswordStatus.PUBLIC;
 
+    /** How often Ctrl-C is pressed during the first command that stops a server. */
+    int pressesDuringStop;
+
+    private int interruptions;
     private int clients = 20;
     private Endpoint leader = new Endpoint("none", 1);
     private long now;
@@ -159,6 +163,7 @@ final class FakeEnvironment implements Environment {
             return 1;
         }
         if (action == Action.STOP) {
+            interruptions = pressesDuringStop;
             running.remove(address, kind);
             clients -= lostClients;
             elect();
@@ -179,6 +184,11 @@ final class FakeEnvironment implements Environment {
     @Override
     public String choose(String question, List<String> words) {
         return answers.isEmpty() ? words.get(0) : answers.remove(0);
+    }
+
+    @Override
+    public int interruptions() {
+        return interruptions;
     }
 
     @Override

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.common.ToolException;
 import io.zookit.health.MemberState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RollingRestartTest {
     private static final long TIMEOUT_MILLIS = 5_000;
@@ -35,6 +38,15 @@ class RollingRestartTest {
 
     private void assertPrinted(String text) {
         assertTrue(String.join("\n", members.printed).contains(text), members.printed::toString);
+    }
+
+    private Long[] advisedIds() {
+        return Arrays.stream(members.printed
+                        .getLast()
+                        .split("with these ids: ", -1)[1]
+                        .split(" "))
+                .map(Long::valueOf)
+                .toArray(Long[]::new);
     }
 
     private void assertRefused(String reason, Long... ids) {
@@ -123,11 +135,228 @@ class RollingRestartTest {
 
     @Test
     void anInterruptionUndoesTheDrain() {
-        RollingRestart restart = new RollingRestart(members, TIMEOUT_MILLIS);
-        command(_ -> members.after(1_000, restart::cancel));
-        assertFalse(restart.run(List.of()));
+        command(_ -> members.after(1_000, () -> members.interruptions++));
+        assertFalse(roll());
         assertActions("drain 2, restart zk2, undo 2");
         assertPrinted("interrupted");
+        assertEquals(List.of(1L, 2L, 3L), List.of(advisedIds()));
+    }
+
+    @Test
+    void anInterruptionWaitsForAStoppedMemberUnlessItIsRepeated() {
+        for (int presses : List.of(1, 2)) {
+            members = SimulatedMembers.voters(3);
+            command(id -> {
+                members.stop(id);
+                members.interruptions = presses;
+                members.after(1_000, () -> members.start(id));
+            });
+            assertFalse(roll());
+            assertActions("drain 2, restart zk2");
+            assertEquals(presses == 1 ? List.of(1L, 3L) : List.of(1L, 2L, 3L), List.of(advisedIds()));
+        }
+    }
+
+    @Test
+    void withoutASuperuserTheMembersAreRestartedUndrained() {
+        members.isSuperuser = false;
+        assertTrue(roll());
+        assertActions("restart zk2, restart zk3, restart zk1");
+        assertEquals(
+                1,
+                members.printed.stream()
+                        .filter(line -> line.startsWith("Cannot drain"))
+                        .count());
+
+        command(_ -> {});
+        assertFalse(roll());
+        assertActions("restart zk2");
+    }
+
+    @Test
+    void anUndrainedMemberWithoutInstanceIdMustHaveBeenDown() {
+        members.isSuperuser = false;
+        members.reportsInstances = false;
+        command(id -> {
+            members.server(id).state = MemberState.UNREACHABLE;
+            members.after(1_000, () -> members.server(id).state = MemberState.SERVING);
+        });
+        assertFalse(roll());
+        assertActions("restart zk2");
+
+        command(id -> {
+            members.stop(id);
+            members.start(id);
+        });
+        assertTrue(roll());
+        assertActions("restart zk2, restart zk3, restart zk1");
+    }
+
+    @Test
+    void anUndrainedLeaderIsNotRestartedIfADivergedMemberCouldWin() {
+        members = SimulatedMembers.voters(5);
+        members.server(5).diverged = true;
+        members.isSuperuser = false;
+        assertFalse(roll(1L));
+        assertActions("");
+        assertPrinted("elect one with diverged data");
+
+        members.isSuperuser = true;
+        assertTrue(roll(1L));
+        assertActions("drain 1, restart zk1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 1 2 3 4 5, 2 3 1",
+        "3, 1 2 3 4:observer, 2 3 1",
+        "3, 1 2 4, 2 1",
+        "5, 1 2 3, 2 3 1",
+        "5, 1 2 3 4:observer 5:observer, 2 3 4 5 1"
+    })
+    void editedEntriesAreApplied(int voters, String entries, String order) {
+        members = SimulatedMembers.voters(voters);
+        members.isSuperuser = false;
+        members.edit(entries);
+        assertTrue(roll(), members.printed::toString);
+        assertActions(order.replaceAll("(\\d)", "restart zk$1,").replaceFirst(",$", ""));
+    }
+
+    @Test
+    void observersBecomeVoters() {
+        members = new SimulatedMembers("", "zk1:1:2", "zk2:1:2", "zk3:1:2", "zk4:1:2:observer", "zk5:1:2:observer");
+        members.isSuperuser = false;
+        members.edit("1 2 3 4 5");
+        assertTrue(roll(), members.printed::toString);
+        assertActions("restart zk4, restart zk5, restart zk2, restart zk3, restart zk1");
+    }
+
+    @Test
+    void theLeadershipIsNotMovedDuringAnEdit() {
+        members = SimulatedMembers.voters(5);
+        members.edit("1 2 3");
+        assertTrue(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3, restart zk1");
+        assertPrinted("no longer list servers 4, 5");
+    }
+
+    @Test
+    void aMemberThatHasMovedIsRestartedOnItsNewHost() {
+        members.isSuperuser = false;
+        members.edit("1 2 3@moved");
+        members.start(3);
+        assertTrue(roll(), members.printed::toString);
+        assertActions("restart moved, restart zk2, restart zk1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, 1 2, remove a majority",
+        "3, 2 4 5, remove a majority",
+        "3, 1 2 3 4 5 6 7, no majority without new voters",
+        "3, 1 2, no quorum while the leader restarts"
+    })
+    void anEditThatCannotRollStopsAfterOneRestartAndCanBeUndone(int voters, String entries, String reason) {
+        members = SimulatedMembers.voters(voters);
+        members.edit(entries);
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+        assertPrinted(reason);
+        assertFalse(members.printed.toString().contains("To continue"));
+        assertFalse(roll(3L));
+        assertActions("");
+
+        members.server(2).configured = members.server(1).entries;
+        assertTrue(roll(2L));
+    }
+
+    @Test
+    void aNewVoterMustFollowTheLeaderBeforeASecondRestart() {
+        members.edit("1 2 3 4 5");
+        members.server(5).state = MemberState.LEADERLESS;
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+        assertPrinted("do not follow the leader, or cannot be queried: server 5.");
+        assertFalse(roll(advisedIds()));
+        assertActions("");
+
+        members.start(5);
+        assertTrue(roll(advisedIds()));
+        assertActions("drain 3, restart zk3, restart zk1");
+    }
+
+    @Test
+    void aMemberThatCannotJoinWithoutTheNewVotersMustReturnFirst() {
+        members.edit("1 2 3 4 5");
+        members.stop(4);
+        members.stop(5);
+        command(id -> {
+            members.start(id);
+            members.server(id).state = MemberState.LEADERLESS;
+        });
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+        assertPrinted("restart server 2 with its previous entries");
+        assertEquals(List.of(1L, 2L, 3L), List.of(advisedIds()));
+    }
+
+    @Test
+    void aRemovedLeaderMustBeReplacedFirst() {
+        members = SimulatedMembers.voters(5);
+        members.edit("2 3 4");
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+        assertPrinted("move-leader 3 as the superuser. Otherwise stop servers 1, 5, and");
+
+        members.leader = 3;
+        members.server(2).state = MemberState.SERVING;
+        assertTrue(roll(advisedIds()));
+        assertActions("drain 4, restart zk4, restart zk3");
+    }
+
+    @Test
+    void aMemberWhoseEntriesWereNotEditedStopsTheRollout() {
+        members.edit("1 2 3 4 5");
+        members.server(3).configured = members.server(1).entries;
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3");
+        assertPrinted("entries of server 3 differ from those of server 2");
+
+        members.edit("1 2 3 4 5");
+        assertTrue(roll(advisedIds()));
+    }
+
+    @Test
+    void theLeaderIsNotRestartedWhileBothEntriesWouldHaveAQuorum() {
+        members = SimulatedMembers.voters(5);
+        members.edit("1 2 3");
+        assertFalse(roll(1L, 2L));
+        assertActions("drain 2, restart zk2");
+        assertPrinted("two leaders");
+        assertTrue(roll(advisedIds()));
+        assertActions("drain 3, restart zk3, restart zk1");
+    }
+
+    @Test
+    void aFailureDuringAnEditDoesNotAdviseRestartingRemovedMembers() {
+        members = SimulatedMembers.voters(5);
+        members.edit("1 2 3");
+        members.command = id -> {
+            members.start(id);
+            return id == 2 ? 0 : 1;
+        };
+        assertFalse(roll());
+        assertEquals(List.of(1L, 3L), List.of(advisedIds()));
+    }
+
+    @Test
+    void entriesThatDoNotApplyAreReported() {
+        command(id -> {
+            members.start(id);
+            members.server(id).report = "alarms=lines_not_applied";
+        });
+        assertTrue(roll());
+        assertPrinted("Warning: the members do not all use");
     }
 
     @Test

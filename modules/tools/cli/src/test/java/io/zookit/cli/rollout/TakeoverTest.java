@@ -2,6 +2,7 @@ package io.zookit.cli.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.MembershipLookup;
@@ -25,6 +26,28 @@ class TakeoverTest {
 
     private String printed() {
         return String.join("\n", environment.printed);
+    }
+
+    @Test
+    void ctrlCCompletesTheMembersStep() {
+        environment.pressesDuringStop = 1;
+        assertThrows(Interruption.class, () -> takeover.run(ServerKind.ZOOKIT));
+        assertEquals(List.of("STOP Apache ZooKeeper b", "START Zookit b"), environment.actions);
+    }
+
+    @Test
+    void afterCtrlCAFailedStepIsStillRolledBack() {
+        environment.pressesDuringStop = 1;
+        environment.zookitFailsToStart.add(Endpoint.of("b"));
+        assertFalse(takeover.run(ServerKind.ZOOKIT));
+        assertEquals(ServerKind.APACHE, kindOf(Endpoint.of("b")));
+    }
+
+    @Test
+    void aSecondCtrlCRunsNoFurtherCommand() {
+        environment.pressesDuringStop = 2;
+        assertThrows(Interruption.class, () -> takeover.run(ServerKind.ZOOKIT));
+        assertEquals(List.of("STOP Apache ZooKeeper b"), environment.actions);
     }
 
     @Test
