@@ -1,7 +1,9 @@
 package io.zookit.model;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The text form of an ACL entry. */
@@ -12,6 +14,9 @@ public final class AclText {
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,10}");
     private static final Pattern SCHEME = Pattern.compile("\\s*[\\w.-]+:");
+
+    /** The lengths of the message digests of the JDK, from MD5 to SHA-512. */
+    private static final Set<Integer> HASH_BYTES = Set.of(16, 20, 28, 32, 48, 64);
 
     private AclText() {}
 
@@ -38,11 +43,41 @@ public final class AclText {
     }
 
     /**
-     * Parses the result of {@link #format}.
+     * Parses an entry that a user has entered. A server would accept {@code digest:user:password}, store the password in clear text, and lock the
+     * user out.
+     *
+     * @throws IllegalArgumentException if it is malformed, or if its digest id has no hash; the message does not repeat the id
+     */
+    public static Acl parse(String text) {
+        Acl entry = parseStored(text);
+        String[] userAndHash = entry.id().id().split(":", 2);
+        // The server itself rejects an id without a colon.
+        if (entry.id().scheme().equals("digest") && userAndHash.length == 2 && !isHash(userAndHash[1])) {
+            throw new IllegalArgumentException(
+                    userAndHash[1].equals("x")
+                            ? "the server has hidden a password hash in this ACL; reading it requires the ADMIN permission"
+                            : "a digest id must be USER:HASH, never the password. To print the id, run ZK_AUTH=digest:USER:PASSWORD zkTool.sh digest"
+                                    + " conf/zoo.cfg. For your own login, use the scheme auth with an empty id");
+        }
+        return entry;
+    }
+
+    private static boolean isHash(String text) {
+        try {
+            byte[] hash = Base64.getDecoder().decode(text);
+            return HASH_BYTES.contains(hash.length)
+                    && Base64.getEncoder().encodeToString(hash).equals(text);
+        } catch (IllegalArgumentException notBase64) {
+            return false;
+        }
+    }
+
+    /**
+     * Parses the result of {@link #format}, with any id that a server may have stored.
      *
      * @throws IllegalArgumentException if it is malformed
      */
-    public static Acl parse(String text) {
+    public static Acl parseStored(String text) {
         int first = text.indexOf(':');
         int last = text.lastIndexOf(':');
         if (first == last) {

@@ -137,7 +137,7 @@ final class JsonRecord {
         }
         while (json.nextToken() != JsonToken.END_ARRAY) {
             try {
-                acl.add(AclText.parse(string(json, "each entry of \"acl\"")));
+                acl.add(AclText.parseStored(string(json, "each entry of \"acl\"")));
             } catch (IllegalArgumentException malformed) {
                 throw invalid("has an invalid ACL entry: " + malformed.getMessage());
             }

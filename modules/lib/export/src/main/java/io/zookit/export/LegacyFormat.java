@@ -54,7 +54,7 @@ enum LegacyFormat {
         int counter = this == VERSION_1 ? 0 : Integer.parseInt(fields[2]);
         List<Acl> acl = new ArrayList<>();
         for (int i = this == VERSION_1 ? 2 : 3; i < fields.length; i++) {
-            acl.add(AclText.parse(unescape(fields[i])));
+            acl.add(AclText.parseStored(unescape(fields[i])));
         }
         return new SubtreeEntry(path, data, acl, counter);
     }

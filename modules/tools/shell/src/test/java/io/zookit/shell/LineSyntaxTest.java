@@ -87,6 +87,12 @@ class LineSyntaxTest {
     }
 
     @Test
+    void aDigestIdWithAPasswordIsRefused() {
+        assertThrows(
+                IllegalArgumentException.class, () -> TextFormats.accessList("world:anyone:r,digest:ann:secret:cdrwa"));
+    }
+
+    @Test
     void x509SubjectMayContainCommas() {
         List<String> entries = List.of(
                 "x509:CN=app,OU=ops,O=Example\\, Inc,C=US:cdrwa",
