@@ -35,8 +35,13 @@ record AdminCaller(PeerFacts client, String scheme, String secret) {
             return Optional.empty();
         }
         String[] parts = authorization.split(" +", 2);
-        Optional<PeerFacts> client = behindProxy ? ForwardedFor.client(peer, headers) : Optional.of(peer);
-        return client.map(found -> new AdminCaller(found, parts[0], parts.length < 2 ? "" : parts[1]));
+        return client(peer, headers, behindProxy)
+                .map(found -> new AdminCaller(found, parts[0], parts.length < 2 ? "" : parts[1]));
+    }
+
+    /** Returns the caller's address and certificates, or empty if the forwarded address is invalid. */
+    static Optional<PeerFacts> client(PeerFacts peer, Map<String, String> headers, boolean behindProxy) {
+        return behindProxy ? ForwardedFor.client(peer, headers) : Optional.of(peer);
     }
 
     byte[] credentials() {

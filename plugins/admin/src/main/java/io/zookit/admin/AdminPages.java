@@ -45,7 +45,7 @@ final class AdminPages {
             Set.of("connection_stat_reset", "observer_connection_stat_reset", "set_trace_mask", "stat_reset");
     /** The names and aliases of the commands whose responses grow with the data. */
     private static final Set<String> BULK = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
-    /** The commands that show more paths to a caller with credentials. The others ignore credentials. */
+    /** The commands that show more paths or users to a caller with credentials. The others ignore credentials. */
     private static final Set<String> LISTING_PATHS = Set.of("dump", "top", "watches", "watches_by_path");
 
     private final WatchedServer server;
@@ -187,7 +187,8 @@ final class AdminPages {
         try {
             CommandAnswer answer = server.state()
                     .filter(state -> LISTING_PATHS.contains(name))
-                    .flatMap(state -> commands.authenticate(request, state))
+                    .flatMap(state ->
+                            commands.authenticate(request, state).or(() -> commands.guestAccess(request, state)))
                     .map(caller -> caller.run(name, request.parameters()))
                     .orElseGet(() -> server.run(commandName(request), request.parameters()));
             return HttpAnswer.json(OK, fields(name, answer.facts(), answer.error()));

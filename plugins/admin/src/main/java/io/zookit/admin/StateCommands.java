@@ -43,6 +43,10 @@ final class StateCommands {
      */
     static final String CHALLENGE = "ZooKeeper realm=\"admin\"";
 
+    private static final String LACKS_CREDENTIALS =
+            "Not authenticated: this command requires the credentials that the client ports require, or the superuser. "
+                    + AdminCaller.SUPERUSER_SETUP;
+
     private static final int SHED_BODY_BYTES_MAX = 256;
 
     private static final int OK = 200;
@@ -117,7 +121,10 @@ final class StateCommands {
         }
         CallerAccess caller = authenticate(request, state).orElse(null);
         if (caller == null) {
-            return failure(UNAUTHORIZED, command, "Not authenticated");
+            return failure(
+                    UNAUTHORIZED,
+                    command,
+                    guestAccess(request, state).isPresent() ? "Not authenticated" : LACKS_CREDENTIALS);
         }
         if (!caller.has(Privilege.MANAGE)) {
             return failure(FORBIDDEN, command, "Not authorized");
@@ -140,6 +147,12 @@ final class StateCommands {
     Optional<CallerAccess> authenticate(HttpRequest request, StateAccess state) {
         return AdminCaller.of(request.client(), request.headers(), behindProxy)
                 .flatMap(caller -> caller.authenticate(state));
+    }
+
+    /** Returns the access that a caller has by its address and certificates, or empty if the client ports require more. */
+    Optional<CallerAccess> guestAccess(HttpRequest request, StateAccess state) {
+        return AdminCaller.client(request.client(), request.headers(), behindProxy)
+                .flatMap(state::guestAccess);
     }
 
     private Optional<HttpAnswer> unavailable(Command command) {

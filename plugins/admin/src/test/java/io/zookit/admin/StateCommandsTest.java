@@ -46,6 +46,7 @@ class StateCommandsTest {
     private final TestClock clock = new TestClock(Instant.EPOCH);
     private final RateLimit snapshotRateLimit = new RateLimit(clock, INTERVAL_MILLIS);
     private StateCommands commands = commands(true);
+    private boolean requiresCredentials;
 
     private StateCommands commands(boolean enabled) {
         return new StateCommands(snapshotRateLimit, new RateLimit(clock, INTERVAL_MILLIS), enabled, enabled, false);
@@ -68,6 +69,11 @@ class StateCommandsTest {
                 return Optional.of(new FixedCaller(Set.of(Privilege.MANAGE, Privilege.SNAPSHOT), this));
             }
             return identity.startsWith("digest ") ? Optional.of(new FixedCaller(Set.of(), this)) : Optional.empty();
+        }
+
+        @Override
+        public Optional<CallerAccess> guestAccess(PeerFacts client) {
+            return requiresCredentials ? Optional.empty() : Optional.of(new FixedCaller(Set.of(), this));
         }
 
         @Override
@@ -156,6 +162,15 @@ class StateCommandsTest {
             assertEquals("{\n  \"command\" : \"" + name + "\",\n  \"error\" : \"" + error + "\"\n}", text(answer));
         }
         assertEquals(List.of(), restored);
+    }
+
+    @Test
+    void aServerThatRequiresCredentialsNamesTheRemedy() throws IOException {
+        requiresCredentials = true;
+        HttpAnswer answer = send("GET", "snapshot", "nosuch", Map.of(), new byte[0]);
+        assertEquals(401, answer.status());
+        String text = text(answer);
+        assertTrue(text.contains("that the client ports require") && text.contains("superDigest"), text);
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.zookit.spi.Settings;
 import io.zookit.spi.management.ManagementPlugin;
 import io.zookit.spi.management.ManagementProvider;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Provides the plugin {@code console}. */
 public final class ConsoleProvider implements ManagementProvider {
@@ -31,8 +30,7 @@ public final class ConsoleProvider implements ManagementProvider {
 
     @Override
     public List<Setting> settings() {
-        return Stream.concat(SETTINGS.stream(), RequiredSchemes.SETTINGS.stream())
-                .toList();
+        return SETTINGS;
     }
 
     @Override

@@ -80,7 +80,7 @@ final class ServerTables {
      * Returns the watched znodes.
      *
      * @param filter a substring of the path or of a watching session's id; empty for all
-     * @param user the logged-in user, who may see more paths than an anonymous caller
+     * @param user the visitor, who may see more paths than an anonymous caller
      */
     Map<String, @Nullable Object> watches(String filter, Optional<CallerAccess> user) {
         Rows rows = new Rows(filter);

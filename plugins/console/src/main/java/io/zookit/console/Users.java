@@ -14,9 +14,8 @@ import java.util.List;
  *
  * @param ids {@code user:hash}, as in ACLs
  * @param algorithm the message digest algorithm of the hashes
- * @param required the authentication that the server enforces
  */
-record Users(List<String> ids, String algorithm, RequiredSchemes required) {
+record Users(List<String> ids, String algorithm) {
     /**
      * Reads the users from the settings.
      *
@@ -27,7 +26,7 @@ record Users(List<String> ids, String algorithm, RequiredSchemes required) {
         String text = settings.text("users").orElse("");
         if (text.isBlank()) {
             // Return early, because loading the first message digest would slow down startup.
-            return new Users(List.of(), algorithm, RequiredSchemes.of(settings));
+            return new Users(List.of(), algorithm);
         }
         int hashBytes;
         try {
@@ -45,7 +44,7 @@ record Users(List<String> ids, String algorithm, RequiredSchemes required) {
                     "users",
                     "expected digest ids, user:hash, separated by commas; a hash is base64 of " + hashBytes + " bytes");
         }
-        return new Users(ids, algorithm, RequiredSchemes.of(settings));
+        return new Users(ids, algorithm);
     }
 
     private static boolean isId(String id, int hashBytes) {

@@ -2,6 +2,7 @@ package io.zookit.console;
 
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.PageRequest;
+import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.PeerFacts;
 import java.net.InetAddress;
@@ -16,17 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Maps requests to web sessions. A user has a cookie with an unguessable token, and the credentials stay in server
- * memory. A guest is a browser on the local machine, with the permissions of an anonymous client. Users and guests are
- * both called <em>visitors</em>. No one else can access znodes.
+ * memory. A guest is a browser on the local machine, with the permissions of an anonymous client, if the client ports
+ * would admit it. Users and guests are both called <em>visitors</em>. No one else can access znodes.
  *
- * <p>The numbers of users and guests are limited, and the least recently active are evicted first. Thread-safe.
+ * <p>The numbers of users and guests are limited, and the least recently seen are evicted first. Thread-safe.
  */
 final class WebSessions implements AutoCloseable {
     static final long IDLE_MILLIS = 30 * 60_000;
+    private static final String IDLE_HEADER = "console-idle-millis";
+    private static final Pattern POLLS = Pattern.compile(ConsolePages.PATH + "/api/(stats|visitor)");
     private static final int USERS_MAX = 64;
     private static final int GUESTS_MAX = 16;
     private static final int TOKEN_BYTES = 32;
@@ -79,16 +81,20 @@ final class WebSessions implements AutoCloseable {
         return !users.ids().isEmpty();
     }
 
-    /** Returns the visitor that sent a request, or empty if a login is required. */
+    /**
+     * Returns the visitor that sent a request, or empty if a login is required. Only {@link #reader} and {@link #writer} grant access to znodes,
+     * because a guest is also returned while the server cannot tell whether it admits one.
+     */
     Optional<WebSession> of(PageRequest request) {
-        InetAddress address = request.client().remoteAddress().getAddress();
-        String token = Cookies.token(request);
         removeIdle();
+        Optional<WebSession> visitor = user(request);
         WebSession removed = null;
-        Optional<WebSession> visitor;
-        synchronized (this) {
-            visitor = user(token, address);
-            if (visitor.isEmpty() && isGuest(request) && users.required().admitGuest(request.client())) {
+        if (visitor.isEmpty()
+                && isGuest(request)
+                && server.state()
+                        .map(state -> state.guestAccess(request.client()).isPresent())
+                        .orElse(true)) {
+            synchronized (this) {
                 visitor = Optional.of(guest(request.client()));
                 removed = guests.size() > GUESTS_MAX ? removeFirst(guests) : null;
             }
@@ -104,7 +110,11 @@ final class WebSessions implements AutoCloseable {
 
     /** Returns the visitor of a request that reads znodes. */
     WebSession reader(PageRequest request) {
-        return of(request).orElseThrow(RefusedException::loginRequired);
+        WebSession visitor = of(request).orElseThrow(RefusedException::loginRequired);
+        if (visitor.user() == null && visitor.adminAccess(request.client()).isEmpty()) {
+            throw new ServerBusyException(server.readiness().reason());
+        }
+        return visitor;
     }
 
     /** Returns the visitor of a request that changes znodes. */
@@ -116,11 +126,28 @@ final class WebSessions implements AutoCloseable {
                         "changing znodes requires a login and management.console.writes=true"));
     }
 
-    private Optional<WebSession> user(@Nullable String token, InetAddress address) {
+    private synchronized Optional<WebSession> user(PageRequest request) {
+        String token = Cookies.token(request);
         Login login = token == null ? null : logins.get(token);
-        return login == null || !login.address().equals(address)
-                ? Optional.empty()
-                : Optional.of(login.visitor().markUsed(clock.monotonicMillis()));
+        if (login == null
+                || !login.address().equals(request.client().remoteAddress().getAddress())) {
+            return Optional.empty();
+        }
+        long nowMillis = clock.monotonicMillis();
+        long idleMillis = Math.min(reportedIdleMillis(request), login.visitor().idleMillis(nowMillis));
+        return Optional.of(login.visitor().markUsed(nowMillis - idleMillis));
+    }
+
+    /**
+     * Returns the time since the user's last input. The page reports it, because it also sends requests by itself: it polls, and reloads what has
+     * changed. Without a report, every request but a poll is an activity.
+     */
+    private static long reportedIdleMillis(PageRequest request) {
+        String reported = request.headers().getOrDefault(IDLE_HEADER, "");
+        if (reported.matches("[0-9]{1,18}")) {
+            return Long.parseLong(reported);
+        }
+        return POLLS.matcher(request.path()).matches() ? IDLE_MILLIS : 0;
     }
 
     /**
@@ -164,7 +191,7 @@ final class WebSessions implements AutoCloseable {
 
     private WebSession guest(PeerFacts client) {
         GuestKey key = new GuestKey(client.remoteAddress().getAddress(), client.certificates());
-        return guests.computeIfAbsent(key, _ -> new WebSession(server, client, null, false, cache))
+        return guests.computeIfAbsent(key, _ -> new WebSession(server, client, null, false, canLogIn(), cache))
                 .markUsed(clock.monotonicMillis());
     }
 
@@ -196,8 +223,8 @@ final class WebSessions implements AutoCloseable {
         byte[] tokenBytes = new byte[TOKEN_BYTES];
         random.nextBytes(tokenBytes);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(tokenBytes);
-        WebSession user =
-                new WebSession(server, client, credentials, allowsWrites, cache).markUsed(clock.monotonicMillis());
+        WebSession user = new WebSession(server, client, credentials, allowsWrites, true, cache)
+                .markUsed(clock.monotonicMillis());
         Login removed = null;
         synchronized (this) {
             logins.put(token, new Login(user, address));

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 /** The limits on the duration and the number of logins. */
 class LoginTest {
     private static final String VISITOR = "/console/api/visitor";
+    private static final String ZNODE = "/console/api/znode";
+    private static final String IDLE = "console-idle-millis";
     private static final String LOGIN = "/console/api/login";
 
     private final TestClock clock = new TestClock(Instant.EPOCH);
@@ -83,9 +85,38 @@ class LoginTest {
         ann.post(LOGIN, "ann:secret");
         for (int i = 0; i < 3; i++) {
             clock.forward(Duration.ofMillis(WebSessions.IDLE_MILLIS - 1));
+            ann.get(ZNODE, "path", "/");
             assertTrue(isKnown(ann));
         }
         clock.forward(Duration.ofMillis(WebSessions.IDLE_MILLIS));
+        assertTrue(!isKnown(ann));
+    }
+
+    @Test
+    void pollingIsNoActivity() {
+        Browser ann = browser(Browser.ELSEWHERE);
+        ann.post(LOGIN, "ann:secret");
+        clock.forward(Duration.ofMillis(WebSessions.IDLE_MILLIS - 1));
+        ann.post("/console/api/stats", "/");
+        List.of("status", "charts", "metrics").forEach(poll -> ann.get("/console/api/" + poll));
+        assertTrue(isKnown(ann));
+        clock.forward(Duration.ofMillis(1));
+        assertTrue(!isKnown(ann));
+    }
+
+    /** A poll reloads a znode that has changed, and also reports input that sends no request, such as typing. */
+    @Test
+    void theLoginEndsHalfAnHourAfterTheLastInputInAnyTab() {
+        Browser ann = browser(Browser.ELSEWHERE);
+        ann.post(LOGIN, "ann:secret");
+        clock.forward(Duration.ofMinutes(20));
+        ann.headers.put(IDLE, Long.toString(Duration.ofMinutes(5).toMillis()));
+        assertTrue(isKnown(ann));
+        clock.forward(Duration.ofMinutes(25).minusMillis(1));
+        ann.headers.put(IDLE, Long.toString(Duration.ofHours(3).toMillis()));
+        ann.get(ZNODE, "path", "/");
+        assertTrue(isKnown(ann), "a tab without input does not shorten the login");
+        clock.forward(Duration.ofMillis(1));
         assertTrue(!isKnown(ann));
     }
 
@@ -94,7 +125,7 @@ class LoginTest {
     void credentialsAreDiscardedAfterTheTimeout() throws InterruptedException {
         CountDownLatch later = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
-        Users users = new Users(List.of(ConsoleServer.ANN), "SHA1", new RequiredSchemes(List.of()));
+        Users users = new Users(List.of(ConsoleServer.ANN), "SHA1");
         WebSessions visitors =
                 new WebSessions(new Starting(), users, false, clock, new SessionCache(Optional::empty), work -> {
                     Thread thread = new Thread(() -> {

@@ -83,7 +83,7 @@ class WebSessionTest {
     }
 
     private WebSession visitor() {
-        return new WebSession(new LettingGo(), CLIENT, null, false, kept);
+        return new WebSession(new LettingGo(), CLIENT, null, false, false, kept);
     }
 
     /** Counts its steps. */

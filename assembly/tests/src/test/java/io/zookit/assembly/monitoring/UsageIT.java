@@ -49,7 +49,11 @@ class UsageIT {
         int port = Ports.free();
         String address = "127.0.0.1:" + port;
         try (Member server = Member.standalone(
-                        DISTRIBUTION, directory, "admin.serverPort=" + port, "admin.serverAddress=127.0.0.1");
+                        DISTRIBUTION,
+                        directory,
+                        "admin.serverPort=" + port,
+                        "admin.serverAddress=127.0.0.1",
+                        "DigestAuthenticationProvider.superDigest=super:lK75jTNcA+U9vtVEw5vB51mj/w4=");
                 Client client = Client.connect(server)) {
             client.zk().addAuthInfo("digest", "bob:secret".getBytes(StandardCharsets.UTF_8));
             client.zk().create("/app", new byte[500], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -66,9 +70,16 @@ class UsageIT {
                         "paths by data bytes\n +500  /app\n",
                         "paths by watches\n +1  /app\n",
                         "clients by watches\n +1  127.0.0.1\n",
-                        "users by requests per second\n +[0-9.]+  digest:bob\n",
-                        "users by watches\n +1  digest:bob")) {
+                        "sessions by requests per second\n +[0-9.]+  0x\\p{XDigit}+ 127.0.0.1\n",
+                        "To see users and all paths, provide an operator's credentials")) {
                     assertTrue(Pattern.compile(line).matcher(text).find(), () -> line + "\nin\n" + text);
+                }
+            }
+            try (Running top = top("--server", server.connectString(), "--all", "--auth", "digest:super:secret")) {
+                assertEquals(0, top.exitCode(), top::text);
+                for (String line : List.of(
+                        "users by requests per second\n +[0-9.]+  digest:bob\n", "users by watches\n +1  digest:bob")) {
+                    assertTrue(Pattern.compile(line).matcher(top.text()).find(), () -> line + "\nin\n" + top.text());
                 }
             }
             try (Running top = top("--server", address, "--json", "--count", "1")) {

@@ -56,8 +56,8 @@ final class ServerDiagnostics implements Diagnostics {
     }
 
     @Override
-    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
-        return new TopCommand(server, usage, pathMask).top(parameters);
+    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask, boolean showsUsers) {
+        return new TopCommand(server, usage, pathMask, showsUsers).top(parameters);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class ServerDiagnostics implements Diagnostics {
     }
 
     private Map<String, ?> rankings(long count) {
-        CommandAnswer answer = new TopCommand(server, usage, UnaryOperator.identity()).rankings(count);
+        CommandAnswer answer = new TopCommand(server, usage, UnaryOperator.identity(), true).rankings(count);
         return answer.error() == null ? answer.facts() : MemberQueries.failure(answer.error());
     }
 

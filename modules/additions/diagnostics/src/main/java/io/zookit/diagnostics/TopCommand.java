@@ -33,9 +33,14 @@ final class TopCommand {
     private final ServerContext server;
     private final UsageSamples samples;
     private final UnaryOperator<String> pathMask;
+    private final boolean showsUsers;
 
-    /** @param pathMask hides the names that the caller may not list; paths that become equal are summed */
-    TopCommand(ServerContext server, UsageSamples samples, UnaryOperator<String> pathMask) {
+    /**
+     * @param pathMask hides the names that the caller may not list; paths that become equal are summed
+     * @param showsUsers whether to rank the users, and to name those of sessions
+     */
+    TopCommand(ServerContext server, UsageSamples samples, UnaryOperator<String> pathMask, boolean showsUsers) {
+        this.showsUsers = showsUsers;
         this.pathMask = pathMask;
         this.server = server;
         this.samples = samples;
@@ -66,9 +71,11 @@ final class TopCommand {
         fields.put("clients_by_requests_per_second", shares(usage.requests(By.CLIENT, count, nowNanos)))
                 .put("clients_by_bytes_per_second", shares(usage.bytes(By.CLIENT, count, nowNanos)))
                 .put("clients_by_watches", watches(count, watcher -> List.of(watcher.address())));
-        fields.put("users_by_requests_per_second", shares(usage.requests(By.USER, count, nowNanos)))
-                .put("users_by_bytes_per_second", shares(usage.bytes(By.USER, count, nowNanos)))
-                .put("users_by_watches", watches(count, ConnectionWatchCount::users));
+        if (showsUsers) {
+            fields.put("users_by_requests_per_second", shares(usage.requests(By.USER, count, nowNanos)))
+                    .put("users_by_bytes_per_second", shares(usage.bytes(By.USER, count, nowNanos)))
+                    .put("users_by_watches", watches(count, ConnectionWatchCount::users));
+        }
         UnaryOperator<List<Share>> selected = all -> allSubtrees
                 ? all
                 : Subtrees.mostSpecific(all, Share::name, Share::perSecond).stream()
@@ -80,14 +87,23 @@ final class TopCommand {
                 .put(
                         "subtrees_by_bytes_per_second",
                         shares(masked(selected.apply(usage.bytes(By.SUBTREE, COUNT_MAX, nowNanos)))))
-                .put("sessions_by_requests_per_second", shares(usage.requests(By.SESSION, count, nowNanos)))
-                .put("sessions_by_bytes_per_second", shares(usage.bytes(By.SESSION, count, nowNanos)));
+                .put("sessions_by_requests_per_second", sessions(usage.requests(By.SESSION, count, nowNanos)))
+                .put("sessions_by_bytes_per_second", sessions(usage.bytes(By.SESSION, count, nowNanos)));
         return fields.answer();
     }
 
+    /** The name of a session consists of its id, its address and its user. */
+    private List<Map<String, @Nullable Object>> sessions(List<Share> sessions) {
+        return shares(showsUsers ? sessions : summed(sessions, name -> name.replaceFirst("(?s)^(\\S+ \\S+).*", "$1")));
+    }
+
     private List<Share> masked(List<Share> paths) {
+        return summed(paths, pathMask);
+    }
+
+    private static List<Share> summed(List<Share> shares, UnaryOperator<String> rename) {
         Map<String, Double> sums = new LinkedHashMap<>();
-        paths.forEach(path -> sums.merge(pathMask.apply(path.name()), path.perSecond(), Double::sum));
+        shares.forEach(share -> sums.merge(rename.apply(share.name()), share.perSecond(), Double::sum));
         return sums.entrySet().stream()
                 .map(sum -> new Share(sum.getKey(), sum.getValue()))
                 .sorted(Comparator.comparingDouble(Share::perSecond).reversed())

@@ -177,7 +177,8 @@ public final class Inspection {
     /**
      * Runs an admin server command.
      *
-     * @param identities those of the caller, which determine the paths that it sees; empty for an anonymous one
+     * @param identities those of the caller, which determine the paths and users that it sees; empty for an anonymous one, and for one that
+     *     lacks the credentials that the client ports require
      * @throws ServerBusyException if the state thread does not respond in time
      */
     public CommandAnswer run(String name, Map<String, String> parameters, List<Id> identities) {
@@ -191,7 +192,13 @@ public final class Inspection {
                 command.needsRuntimeFacts() ? runtime.facts(command.needsSizes()) : RuntimeFacts.NOT_COLLECTED;
         List<ObserverFacts> observed = command.needsObservers() ? queryObservers(command.resetsObservers()) : List.of();
         CommandAnswer partial = callWithEnsembleFacts(ensembleFacts -> command.answer(new CommandContext(
-                facts, collected.with(ensembleFacts), process, observed, parameters, facts.pathMask(identities))));
+                facts,
+                collected.with(ensembleFacts),
+                process,
+                observed,
+                parameters,
+                identities,
+                facts.pathMask(identities))));
         // A long result is completed in steps, between which the state thread serves requests.
         return ChunkedResult.completed(partial, step -> callOnStateThread(step::getAsBoolean));
     }

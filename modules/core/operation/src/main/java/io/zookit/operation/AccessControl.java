@@ -126,7 +126,7 @@ public final class AccessControl {
      * Returns whether a client may drain a server, move the leader or reload the configuration. With {@code skipACL},
      * every client can change the ACL of the config znode, so only a superuser may.
      */
-    boolean mayOperate(List<Acl> configAcl, List<Id> identities) {
+    public boolean mayOperate(List<Acl> configAcl, List<Id> identities) {
         return skipAcl ? isSuper(identities) : allows(ZnodePath.CONFIG, configAcl, Permissions.WRITE, identities);
     }
 

@@ -6,6 +6,7 @@ import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.SnapshotPermissions;
+import io.zookit.pipeline.limits.RequiredCredentials;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
@@ -68,9 +69,27 @@ public final class Administration implements StateAccess, AutoCloseable {
     @Override
     public Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
         List<Id> identities = authenticator.authenticate(client, scheme, credentials);
-        return identities.isEmpty() || !facts.hasRequiredScheme(identities)
-                ? Optional.empty()
-                : Optional.of(new AuthenticatedCaller(identities));
+        return accessIf(!identities.isEmpty() && required().admits(client, identities), identities);
+    }
+
+    @Override
+    public Optional<CallerAccess> guestAccess(PeerFacts client) {
+        List<Id> identities = authenticator.sessionIdentities(client, "", new byte[0]);
+        return accessIf(required().admits(client, identities), identities);
+    }
+
+    @Override
+    public Optional<CallerAccess> userAccess(PeerFacts client, String scheme, byte[] credentials) {
+        List<Id> identities = authenticator.sessionIdentities(client, scheme, credentials);
+        return accessIf(required().hasScheme(identities) || required().admits(client, identities), identities);
+    }
+
+    private RequiredCredentials required() {
+        return facts.options().limits().credentials();
+    }
+
+    private Optional<CallerAccess> accessIf(boolean isAdmitted, List<Id> identities) {
+        return isAdmitted ? Optional.of(new AuthenticatedCaller(identities)) : Optional.empty();
     }
 
     @Override

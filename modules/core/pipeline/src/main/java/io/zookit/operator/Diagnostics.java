@@ -20,8 +20,8 @@ public interface Diagnostics extends RequestObserver {
         Diagnostics create(ServerContext server, UserNames users, long serverId);
     }
 
-    /** Returns the response to the admin command {@code top}, with the mask applied to its paths. */
-    default CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
+    /** Returns the response to the admin command {@code top}, with the mask applied to its paths, and with or without the names of users. */
+    default CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask, boolean showsUsers) {
         return CommandAnswer.failed("The server cannot respond, because " + QueryException.omitted("diagnostics"));
     }
 

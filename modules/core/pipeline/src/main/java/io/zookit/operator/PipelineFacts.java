@@ -3,6 +3,7 @@ package io.zookit.operator;
 import io.zookit.health.MemberStatus;
 import io.zookit.integrity.DataState;
 import io.zookit.model.Id;
+import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.monitoring.Metrics;
 import io.zookit.monitoring.fourletter.ConnectionFacts;
@@ -32,6 +33,7 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.metrics.CommandAnswer;
+import io.zookit.tree.Znode;
 import io.zookit.watch.WatchTable;
 import io.zookit.wire.Wait;
 import java.util.ArrayList;
@@ -319,22 +321,20 @@ public record PipelineFacts(
     }
 
     @Override
-    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
-        return diagnostics.top(parameters, pathMask);
+    public CommandAnswer top(Map<String, String> parameters, List<Id> identities) {
+        Znode config = state().tree().find(ZnodePath.CONFIG);
+        boolean isOperator = isAdmitted(identities) && config != null && access.mayOperate(config.acl(), identities);
+        return diagnostics.top(parameters, pathMask(identities), isOperator);
     }
 
     @Override
     public UnaryOperator<String> pathMask(List<Id> identities) {
-        return hasRequiredScheme(identities) ? new PathMask(state()::tree, access, identities) : PathMask.ALL_NAMES;
+        return isAdmitted(identities) ? new PathMask(state()::tree, access, identities) : PathMask.ALL_NAMES;
     }
 
-    /**
-     * Returns whether a client has an identity of a scheme that {@code enforce.auth} requires, if any is required. The
-     * client port applies the same check. Thread-safe.
-     */
-    boolean hasRequiredScheme(List<Id> identities) {
-        Set<String> required = options.limits().requiredSchemes();
-        return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
+    /** Only a caller that {@link Administration} has admitted has identities here. */
+    private boolean isAdmitted(List<Id> identities) {
+        return !identities.isEmpty() || !options.limits().credentials().isEnforced();
     }
 
     @Override

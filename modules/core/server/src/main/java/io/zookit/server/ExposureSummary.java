@@ -3,7 +3,6 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.keys.PeerSecurityKey;
-import io.zookit.config.keys.SecurityKey;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +32,7 @@ final class ExposureSummary {
         if (reachable && !isTlsOnly) {
             open.add("clients connect without TLS");
         }
-        if (reachable
-                && config.requiredAuthSchemes().isEmpty()
-                && !(isTlsOnly && SecurityKey.SSL_CLIENT_AUTH.is(config, "need"))) {
+        if (reachable && !RequiredSchemes.accepted(config).isEnforced()) {
             open.add("clients need not authenticate");
         }
         if (reachable && config.skipAcl()) {

@@ -3,7 +3,11 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.NetworkKey;
+import io.zookit.config.keys.SecurityKey;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,14 +25,29 @@ record MaskedSettings(Predicate<String> isPublicKey) {
     private static final String KNOWN_PROPERTIES =
             "(javax?|jdk|sun|com\\.sun|os|user|file|path|line|native|std(in|out|err)|zookit|io\\.netty|logback|slf4j)\\..*";
 
+    /** The keys whose values name users or znodes, which only operators may see. */
+    private static final List<DeclaredKey> NAMING_KEYS = List.of(
+            SecurityKey.SUPER_USER,
+            SecurityKey.OTHER_SUPER_USER,
+            SecurityKey.X509_AUTH_SUPER_USER,
+            SecurityKey.GATEWAY_TRUSTED,
+            NetworkKey.LIMITS_USER,
+            NetworkKey.LIMITS_PATH);
+
     /** Returns a line for each key that the file or the embedding program has set. */
     String configuration(Config config) {
         return lines(config.entries().stream()
                 .filter(entry ->
-                        entry.origin() instanceof Origin.FileLine || entry.origin() instanceof Origin.Application));
+                        entry.origin() instanceof Origin.FileLine || entry.origin() instanceof Origin.Application)
+                .map(MaskedSettings::withoutNames));
     }
 
-    /** Returns a line for each entry, except those that the server sets itself. */
+    private static ConfigEntry withoutNames(ConfigEntry entry) {
+        boolean hasName = !entry.value().isEmpty() && NAMING_KEYS.stream().anyMatch(key -> key.matches(entry.key()));
+        return hasName ? new ConfigEntry(entry.key(), "***", entry.origin()) : entry;
+    }
+
+    /** Returns a line for each entry, except those that the server sets itself. Users and paths are not masked, so this is only for operators. */
     String lines(Stream<ConfigEntry> entries) {
         return entries.filter(entry -> !entry.key().matches("config\\.(file|serverId)"))
                 .map(entry -> entry.key() + "=" + entry.shownValue(isPublicKey.test(entry.key())) + "\n")
@@ -40,7 +59,10 @@ record MaskedSettings(Predicate<String> isPublicKey) {
         properties.forEach((name, value) -> {
             String key = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
             boolean isPublic = name.matches(KNOWN_PROPERTIES) || isPublicKey.test(key);
-            shown.put(name, new ConfigEntry(key, value, new Origin.SystemProperty(name)).shownValue(isPublic));
+            shown.put(
+                    name,
+                    withoutNames(new ConfigEntry(key, value, new Origin.SystemProperty(name)))
+                            .shownValue(isPublic));
         });
         return shown;
     }

@@ -3,25 +3,50 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.keys.SecurityKey;
 import io.zookit.kernel.StartException;
+import io.zookit.pipeline.limits.RequiredCredentials;
+import io.zookit.pipeline.limits.RequiredCredentials.Certificate;
 import io.zookit.spi.auth.AuthScheme;
+import java.net.InetAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Determines the authentication schemes that are required of clients, and checks that they are available. */
+/** Derives the {@link RequiredCredentials} from the configuration, and checks that their schemes are available. */
 final class RequiredSchemes {
     /** The scheme of the identity that a superuser is granted. Clients cannot authenticate with it. */
     private static final String SUPERUSER = "super";
 
     private RequiredSchemes() {}
 
-    /** Returns the schemes of which a client needs one identity, or an empty set if authentication is optional. */
-    static Set<String> accepted(Config config) {
+    /** Returns what the client ports accept as credentials. */
+    static RequiredCredentials accepted(Config config) {
         Set<String> schemes = new TreeSet<>(config.requiredAuthSchemes());
         if (!schemes.isEmpty() && SecurityKey.ENFORCE_AUTH_EXEMPT_SUPERUSER.flag(config)) {
             schemes.add(SUPERUSER);
         }
-        return schemes;
+        return new RequiredCredentials(Collections.unmodifiableSet(schemes), certificate(config));
+    }
+
+    private static Certificate certificate(Config config) {
+        if (config.secureClientPort().isEmpty() || !SecurityKey.SSL_CLIENT_AUTH.is(config, "need")) {
+            return Certificate.OPTIONAL;
+        }
+        if (config.clientPort().isEmpty()) {
+            return Certificate.ALL_CLIENTS;
+        }
+        return config.clientPortAddress().filter(RequiredSchemes::isLoopback).isPresent()
+                ? Certificate.REMOTE_CLIENTS
+                : Certificate.OPTIONAL;
+    }
+
+    /** Resolves no name, so that the result does not depend on DNS. */
+    private static boolean isLoopback(String host) {
+        try {
+            return InetAddress.ofLiteral(host).isLoopbackAddress();
+        } catch (IllegalArgumentException isName) {
+            return host.equalsIgnoreCase("localhost");
+        }
     }
 
     /**

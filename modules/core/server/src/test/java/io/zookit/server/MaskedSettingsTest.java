@@ -90,6 +90,31 @@ class MaskedSettingsTest {
     }
 
     @Test
+    void onlyOperatorsSeeTheUsersAndPathsThatKeysName() {
+        MaskedSettings masked = new MaskedSettings(_ -> true);
+        Map.of(
+                        "superUser",
+                        "carol",
+                        "superUser.2",
+                        "carol",
+                        "X509AuthenticationProvider.superUser",
+                        "CN=carol",
+                        "gateway.trusted.1",
+                        "x509:CN=carol",
+                        "limits.path.heavy",
+                        "100 /private/queue",
+                        "limits.user.heavy",
+                        "100 digest:carol")
+                .forEach((key, value) -> {
+                    Config config = Config.parse("zoo.cfg", key + "=" + value, Map.of());
+                    assertEquals(key + "=***\n", masked.configuration(config));
+                    assertEquals(
+                            Map.of("zookeeper." + key, "***"), masked.properties(Map.of("zookeeper." + key, value)));
+                    assertEquals(key + "=" + value + "\n", masked.lines(config.entries().stream()));
+                });
+    }
+
+    @Test
     void propertiesOfUnknownLibrariesAreMasked() {
         assertEquals(
                 Map.of("java.version", "17", "jute.maxbuffer", "9", "acme.key", "***"),

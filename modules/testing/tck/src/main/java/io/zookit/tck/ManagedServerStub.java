@@ -100,6 +100,16 @@ final class ManagedServerStub implements WatchedServer, StateAccess, CallerAcces
     }
 
     @Override
+    public Optional<CallerAccess> guestAccess(PeerFacts client) {
+        return Optional.of(this);
+    }
+
+    @Override
+    public Optional<CallerAccess> userAccess(PeerFacts client, String scheme, byte[] credentials) {
+        return Optional.of(this);
+    }
+
+    @Override
     public boolean has(Privilege privilege) {
         return false;
     }

@@ -14,9 +14,28 @@ public interface StateAccess {
     /**
      * Authenticates a client, with the parameters of {@link #clearance}.
      *
-     * @return the client's access, or empty if the credentials are invalid or {@code enforce.auth.schemes} excludes them
+     * @return the client's access, or empty if the credentials are invalid, or if the client is not the superuser and lacks the
+     *     authentication scheme or the certificate that the client ports require
      */
     default Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the access of a client that has sent no credentials, and is known only by its address and certificates.
+     *
+     * @return empty if the client ports require more; the plugin must then not {@linkplain WatchedServer#connect connect} for that client
+     */
+    default Optional<CallerAccess> guestAccess(PeerFacts client) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the access of a user whose credentials the plugin has verified against its own list of users. That login replaces a client certificate.
+     *
+     * @return empty if {@code enforce.auth.schemes} excludes the user
+     */
+    default Optional<CallerAccess> userAccess(PeerFacts client, String scheme, byte[] credentials) {
         return Optional.empty();
     }
 

@@ -45,7 +45,8 @@ public interface WatchedServer {
     List<Command> commands();
 
     /**
-     * Runs a command for an anonymous caller. A path in the response is cut at the first znode that such a caller may not list.
+     * Runs a command for an anonymous caller. A path in the response is cut at the first znode that such a caller may not list, and at the
+     * root if the client ports require credentials.
      *
      * @param command the name or an alias of the command; an unknown name produces an error response
      * @param parameters the parameters by name; unknown ones are ignored
@@ -82,7 +83,7 @@ public interface WatchedServer {
 
     /**
      * Opens an in-process client connection. The client uses the ZooKeeper protocol and has the same limits and
-     * permissions as any other.
+     * permissions as any other. It needs no certificate, so first check {@link StateAccess#guestAccess}, or verify its login.
      *
      * @param peer the client's addresses and certificates, which identify it like those of a network client
      * @param answers receives the bytes that the server sends; must not block, because its thread also serves other

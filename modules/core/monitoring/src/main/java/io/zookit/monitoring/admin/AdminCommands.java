@@ -52,7 +52,7 @@ public final class AdminCommands {
         add("stat_reset srst", ServerCommands::reset, SERVICE);
         add("stats stat", ClientCommands::statistics, SERVICE, MACHINE, SIZES);
         add("system_properties sysp", ServerCommands::properties, SETTINGS);
-        add("top", context -> context.facts().top(context.parameters(), context.pathMask()), SERVICE);
+        add("top", context -> context.facts().top(context.parameters(), context.identities()), SERVICE);
         add("voting_view", EnsembleCommands::voters, SERVICE);
         add("watch_summary wchs", ClientCommands::watchTotals, SERVICE);
         add("watches wchc", ClientCommands::watchesBySession, SERVICE);

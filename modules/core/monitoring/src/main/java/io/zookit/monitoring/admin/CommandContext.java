@@ -1,5 +1,6 @@
 package io.zookit.monitoring.admin;
 
+import io.zookit.model.Id;
 import io.zookit.monitoring.fourletter.RuntimeFacts;
 import io.zookit.monitoring.fourletter.ServerFacts;
 import io.zookit.spi.consensus.ObserverFacts;
@@ -15,6 +16,7 @@ import java.util.function.UnaryOperator;
  * @param process process information that requires no file access
  * @param observers the observer statistics; empty unless the command needs them
  * @param parameters the request parameters by name
+ * @param identities those of the caller; empty for an anonymous one
  * @param pathMask hides the names that the caller may not list; every path in a response must pass through it
  */
 public record CommandContext(
@@ -23,4 +25,5 @@ public record CommandContext(
         ProcessFacts process,
         List<ObserverFacts> observers,
         Map<String, String> parameters,
+        List<Id> identities,
         UnaryOperator<String> pathMask) {}

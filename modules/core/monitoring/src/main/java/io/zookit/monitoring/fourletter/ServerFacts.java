@@ -140,8 +140,8 @@ public interface ServerFacts {
     /** Returns the current time on the monotonic clock. Thread-safe. */
     long nowNanos();
 
-    /** Returns the response to the admin command {@code top}, with the mask applied to its paths. */
-    CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask);
+    /** Returns the response to the admin command {@code top}, with the paths and users that a caller may see. */
+    CommandAnswer top(Map<String, String> parameters, List<Id> identities);
 
     /** Returns a function that hides the names in a path that a caller may not list. It serves one response. */
     UnaryOperator<String> pathMask(List<Id> identities);

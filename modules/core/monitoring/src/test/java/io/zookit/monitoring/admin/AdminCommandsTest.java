@@ -51,8 +51,8 @@ class AdminCommandsTest {
                 new ProcessFacts("tickTime=2000\n", Map.of("java.version", "17"), "127.0.0.1:2181", 2281);
         AdminCommand command = Objects.requireNonNull(commands.find(name), name);
         return ChunkedResult.completed(
-                command.answer(
-                        new CommandContext(facts, runtime, process, observers, parameters, facts.pathMask(List.of()))),
+                command.answer(new CommandContext(
+                        facts, runtime, process, observers, parameters, List.of(), facts.pathMask(List.of()))),
                 BooleanSupplier::getAsBoolean);
     }
 

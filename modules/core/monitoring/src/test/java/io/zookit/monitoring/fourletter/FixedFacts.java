@@ -200,7 +200,7 @@ public final class FixedFacts implements ServerFacts {
     }
 
     @Override
-    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
+    public CommandAnswer top(Map<String, String> parameters, List<Id> identities) {
         return new ResponseFields().answer();
     }
 

@@ -13,8 +13,7 @@ import java.util.function.LongSupplier;
  * The settings that determine which requests the pipeline admits: required authentication, quotas, and resource and
  * rate limits. Ring buffer sizes and connection counts are configured separately.
  *
- * @param requiredSchemes a client's requests are rejected unless it has an identity of one of these schemes; empty
- *     to serve all clients ({@code enforce.auth.schemes})
+ * @param credentials what a client needs before its requests are served
  * @param enforceQuota whether a write that exceeds a hard quota fails
  * @param largeRequestBytes the length up to which a request may use the reserve of the {@code MemoryAccount}
  * @param waitMillisMax the longest time that a request may be queued before it is processed, or 0 for no limit
@@ -29,7 +28,7 @@ import java.util.function.LongSupplier;
  * @param capacityError the code of a write that is refused because of the data limit or low disk space
  */
 public record Limits(
-        Set<String> requiredSchemes,
+        RequiredCredentials credentials,
         boolean enforceQuota,
         int largeRequestBytes,
         int waitMillisMax,
@@ -47,7 +46,7 @@ public record Limits(
     /** Returns a configuration in which all of these limits are disabled. */
     public static Limits none() {
         return new Limits(
-                Set.of(),
+                RequiredCredentials.NONE,
                 false,
                 SMALL_REQUEST_BYTES,
                 0,
@@ -59,6 +58,11 @@ public record Limits(
                 RateRules.NONE,
                 SizeLimits.NONE,
                 CapacityError.DEFAULT);
+    }
+
+    /** Returns the schemes of which a client needs one identity; empty to serve all clients. */
+    public Set<String> requiredSchemes() {
+        return credentials.schemes();
     }
 
     /**

@@ -9,7 +9,6 @@ import io.zookit.config.Ensemble;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.config.keys.MonitoringKey;
-import io.zookit.config.keys.SecurityKey;
 import io.zookit.server.data.ShadowRecord;
 import io.zookit.storagehost.StorageSelection;
 import io.zookit.wire.Endpoint;
@@ -133,10 +132,6 @@ record ShadowDirectory(Path path) {
         entries.put(secure ? BasicKey.SECURE_CLIENT_PORT.key() : BasicKey.CLIENT_PORT.key(), Integer.toString(port));
         entries.put(
                 secure ? BasicKey.SECURE_CLIENT_PORT_ADDRESS.key() : BasicKey.CLIENT_PORT_ADDRESS.key(), "127.0.0.1");
-        if (secure && SecurityKey.SSL_CLIENT_AUTH.is(ensemble, "need")) {
-            // The members admit only clients with a certificate, and the console would admit any local user.
-            entries.put(MonitoringKey.ADMIN_ENABLE_SERVER.key(), "false");
-        }
         entries.put(MonitoringKey.ADMIN_SERVER_PORT.key(), Integer.toString(adminPort));
         entries.put(BasicKey.FOUR_LETTER_WHITELIST.key(), "srvr,ruok,mntr");
         entries.put(BasicKey.AUTOPURGE_PURGE_INTERVAL.key(), "1");

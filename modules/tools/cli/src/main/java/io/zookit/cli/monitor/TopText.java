@@ -29,6 +29,9 @@ final class TopText {
                     }
                     text.append(rows.isEmpty() ? "" : "\n" + name.replace('_', ' ') + "\n" + rows);
                 });
+        if (!answer.containsKey("users_by_watches")) {
+            text.append("\nTo see users and all paths, provide an operator's credentials (--auth or --cert).\n");
+        }
         return text + (all ? "" : "\n--all adds the rankings by bytes, watches and size.\n");
     }
 

@@ -123,4 +123,13 @@ class TopCommandTest {
                 """, TopText.of("zoo1:8080", answer, true));
         assertEquals(-1, TopText.of("zoo1:8080", answer, false).indexOf("paths by"));
     }
+
+    @Test
+    void aResponseWithoutUsersNamesTheRemedy() {
+        assertEquals("""
+                zoo1:8080
+
+                To see users and all paths, provide an operator's credentials (--auth or --cert).
+                """, TopText.of("zoo1:8080", Map.of(), true));
+    }
 }

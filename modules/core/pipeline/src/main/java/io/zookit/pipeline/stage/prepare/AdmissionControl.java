@@ -1,7 +1,6 @@
 package io.zookit.pipeline.stage.prepare;
 
 import io.zookit.model.ErrorCode;
-import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.operation.CapacityError;
 import io.zookit.operation.Limit;
@@ -12,11 +11,11 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateLimits;
+import io.zookit.pipeline.limits.RequiredCredentials;
 import io.zookit.pipeline.limits.Staleness;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.session.Session;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class AdmissionControl {
-    private final Set<String> requiredSchemes;
+    private final RequiredCredentials required;
     private long waitNanosMax;
     private final Staleness staleness;
     private final boolean dropsStale;
@@ -51,7 +50,7 @@ public final class AdmissionControl {
             LimitListener listener,
             RateLimits rates,
             ReplyStage replies) {
-        this.requiredSchemes = Set.copyOf(limits.requiredSchemes());
+        this.required = limits.credentials();
         this.waitNanosMax = waitNanosMax(limits);
         this.staleness = limits.staleness();
         this.dropsStale = staleness.drops();
@@ -129,15 +128,7 @@ public final class AdmissionControl {
 
     /** Returns whether the client lacks an identity of a required scheme. */
     private boolean needsAuthentication(ClientConnection connection) {
-        if (requiredSchemes.isEmpty()) {
-            return false;
-        }
-        for (Id identity : connection.identities()) {
-            if (requiredSchemes.contains(identity.scheme())) {
-                return false;
-            }
-        }
-        return true;
+        return !required.hasScheme(connection.identities());
     }
 
     /** Rejects an unauthenticated client as ZooKeeper does: responds with zxid 0 and closes the connection. */
@@ -145,7 +136,7 @@ public final class AdmissionControl {
         listener.exceeded(
                 Limit.UNAUTHENTICATED,
                 () -> connection.peer().remoteAddress() + " closed: the client must authenticate with one of "
-                        + requiredSchemes + certificateHint(connection));
+                        + required.schemes() + certificateHint(connection));
         replies.reply(connection, request.xid(), 0, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
         replies.close(connection);
     }
@@ -154,7 +145,7 @@ public final class AdmissionControl {
         boolean lacksSubject = connection.peer().certificates().stream()
                 .limit(1)
                 .anyMatch(leaf -> leaf.getSubjectX500Principal().getName().isEmpty());
-        return lacksSubject && requiredSchemes.contains("x509")
+        return lacksSubject && required.schemes().contains("x509")
                 ? ". Its certificate has no subject, and so no x509 identity. Issue one with a subject, such as CN=app"
                 : "";
     }

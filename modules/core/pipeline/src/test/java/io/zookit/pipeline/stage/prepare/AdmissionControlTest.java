@@ -30,6 +30,7 @@ import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateLimits;
 import io.zookit.pipeline.limits.RateReport;
 import io.zookit.pipeline.limits.RateRules;
+import io.zookit.pipeline.limits.RequiredCredentials;
 import io.zookit.pipeline.limits.SizeLimits;
 import io.zookit.pipeline.limits.Staleness;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
@@ -71,7 +72,7 @@ class AdmissionControlTest {
 
     private AdmissionControl admission(int waitMillisMax, Staleness staleness, String... schemes) {
         Limits limits = new Limits(
-                Set.of(schemes),
+                new RequiredCredentials(Set.of(schemes), RequiredCredentials.Certificate.OPTIONAL),
                 false,
                 1,
                 waitMillisMax,

@@ -1,0 +1,42 @@
+package io.zookit.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.console.Browser.Page;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Refusals that name what the visitor can do instead. */
+class RemediesTest {
+    private static final String API = "/console/api/";
+
+    @Test
+    void aGuestIsToldToLogIn(@TempDir Path directory) {
+        try (ConsoleServer server = new ConsoleServer(directory, false)) {
+            for (String route : List.of("history", "deletions", "diagnostics")) {
+                Page page = server.guest().get(API + route, "path", "/", "view", "top");
+                assertTrue(page.text().contains("log in as"), page::text);
+                assertFalse(page.text().contains("zoo.cfg"), page::text);
+            }
+        }
+    }
+
+    @Test
+    void aPasswordIsNotStoredAsADigestId(@TempDir Path directory) {
+        try (ConsoleServer server = new ConsoleServer(directory, true)) {
+            Browser ann = server.ann();
+            ann.post(API + "create", "", "path", "/a");
+            Page refused = ann.post(API + "acl", "digest:ann:secret:cdrwa", "path", "/a", "version", "0");
+            assertEquals(400, refused.status());
+            assertTrue(refused.text().contains("zkTool.sh digest"), refused::text);
+            assertFalse(refused.text().contains("secret"), refused::text);
+            Page saved = ann.post(API + "acl", "digest:" + ConsoleServer.ANN + ":cdrwa", "path", "/a", "version", "0");
+            assertEquals(200, saved.status(), saved::text);
+            assertEquals(200, ann.get(API + "znode", "path", "/a").status());
+        }
+    }
+}
