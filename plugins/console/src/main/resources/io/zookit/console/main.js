@@ -19,12 +19,19 @@ import {ZnodeView} from './znode.js';
 const TABS = ['overview', 'znodes', 'sessions', 'load', 'slow', 'watches', 'metrics'];
 const ZNODE_VIEWS = ['history', 'owners'];
 const CHART_MILLIS = 2500;
-const LOGIN_ENDED = 'Your login has ended, for example because the server has restarted. Log in again to continue; unsaved changes are kept.';
+const VISITOR_MILLIS = 2000;
+const HIDDEN_VISITOR_MILLIS = 30_000;
+const LOGIN_ENDED = 'Your login has ended, because it was idle or the server has restarted. Log in again to continue; unsaved changes are kept.';
 
 /** The user and their permissions; empty until the server has responded. */
 let visitor = {};
-/** Whether the visitor must be loaded again when the server responds, which may have restarted and lost its logins. */
-let isVisitorStale = false;
+/** The numbers of the last request for the visitor, and of the last one that has returned. */
+let visitorRequests = 0;
+let visitorResponse = 0;
+/** Whether the page is about to reload because the login has ended. */
+let isLeaving = false;
+/** Notifies the other tabs of a logout. */
+const logouts = new BroadcastChannel('logout');
 /** The URL fragment of what is displayed. */
 let shownHash = location.hash;
 /** The znode view and path to return to from another tab. */
@@ -42,16 +49,9 @@ const samples = new Samples();
 const panels = {overview: new ChartPanel(samples, CHARTS.slice(0, 6)), metrics: new ChartPanel(samples, CHARTS)};
 const overview = new Overview(byId('overview'), panels.overview.box);
 const metrics = new MetricsView(byId('metrics'), panels.metrics.box);
-new SearchView(byId('search'), byId('found'), path => go('znodes', path));
+const search = new SearchView(byId('search'), byId('found'), path => go('znodes', path));
 
-const feed = new StatusFeed(() => {
-  overview.show(feed);
-  if (feed.stale) {
-    isVisitorStale = true;
-  } else if (isVisitorStale) {
-    login.check();
-  }
-});
+const feed = new StatusFeed(() => overview.show(feed));
 const updateCharts = poll(CHART_MILLIS, async () => {
   const {tab} = place();
   // The status feed reports a server that does not respond; the charts then show a growing gap.
@@ -137,24 +137,50 @@ function showClosed() {
   byId('znode').replaceChildren(...'reads' in visitor ? [element('p', {class: 'card empty'}, text)] : []);
 }
 
-/** Loads the visitor, and shows the page again if the user or their permissions have changed. An open editor or dialog stays as it is. */
-async function updateVisitor() {
-  isVisitorStale = false;
-  const loaded = await getVisitor().catch(failure => {
-    isVisitorStale = true;
-    throw failure;
-  });
+const hasUnsavedChanges = () => znode.dirty || hasUnsavedDialog();
+
+/** Reloads the page, which discards everything that the user could see. */
+function leave() {
+  isLeaving = true;
+  document.body.hidden = true;
+  location.reload();
+}
+
+/**
+ * Loads the visitor, and shows the page again if the user or their permissions have changed. Only unsaved changes outlast a login.
+ *
+ * @param isWriting whether a write is waiting for a new login, so that its editor or dialog must stay too
+ */
+async function updateVisitor(isWriting = false) {
+  const request = ++visitorRequests;
+  // The status feed reports a server that does not respond.
+  const loaded = await getVisitor().catch(() => null);
+  if (!loaded || isLeaving || request < visitorResponse) {
+    return;
+  }
+  visitorResponse = request;
   if (JSON.stringify(loaded) === JSON.stringify(visitor)) {
     return;
   }
-  notice(visitor.user && !loaded.user ? LOGIN_ENDED : '');
+  const hasEnded = Boolean(visitor.user) && !loaded.user;
+  if (hasEnded && !isWriting && !hasUnsavedChanges()) {
+    history.replaceState({loginEnded: true}, '');
+    leave();
+    return;
+  }
+  notice(hasEnded || history.state?.loginEnded ? LOGIN_ENDED : '');
+  history.replaceState(null, '');
   znode.visitor = current.visitor = visitor = loaded;
   byId('user').textContent = visitor.user ?? '';
   byId('login').hidden = !visitor.canLogIn;
   byId('login').textContent = visitor.user ? 'Log out' : 'Log in';
+  search.end();
+  await tree.reset();
   if (!znode.editor) {
-    await tree.reset();
     await show();
+  } else if (visitor.reads) {
+    // A guest may be unable to list the path.
+    await tree.reveal(place().path).catch(() => false);
   }
 }
 
@@ -174,16 +200,22 @@ async function logIn(reason) {
 
 async function logOut() {
   if (!znode.dirty || await confirmDiscard()) {
-    znode.close();
-    await postOnce('logout');
-    location.reload();
+    isLeaving = true;
+    try {
+      await postOnce('logout');
+    } catch (failure) {
+      isLeaving = false;
+      throw failure;
+    }
+    logouts.postMessage(null);
+    leave();
   }
 }
 
-// If the server does not respond, the status feed reports that, and triggers another check later.
-login.check = () => updateVisitor().catch(failure => isVisitorStale || notice(failure.message));
+logouts.addEventListener('message', () => visitor.user && leave());
+login.check = () => updateVisitor().catch(failure => notice(failure.message));
 login.renew = async () => {
-  await updateVisitor();
+  await updateVisitor(true);
   return !visitor.user && visitor.canLogIn && logIn(LOGIN_ENDED);
 };
 
@@ -203,8 +235,9 @@ byId('tab-znodes').parentElement.addEventListener('keydown', event => {
 byId('login').addEventListener('click', () => told(visitor.user ? logOut : logIn));
 addEventListener('hashchange', () => told(followUrl));
 addEventListener('beforeunload', event => {
-  if (znode.dirty || hasUnsavedDialog()) {
+  if (!isLeaving && hasUnsavedChanges()) {
     event.preventDefault();
   }
 });
-told(updateVisitor);
+poll(VISITOR_MILLIS, login.check);
+setInterval(() => document.hidden && visitor.user && login.check(), HIDDEN_VISITOR_MILLIS);

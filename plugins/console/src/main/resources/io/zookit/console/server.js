@@ -4,6 +4,7 @@ import {visible} from './dom.js';
 import {sentence} from './format.js';
 
 const REQUESTS = '/console/api/';
+const VISITOR_MILLIS = 8000;
 
 export class Failure extends Error {
   constructor(status, message) {
@@ -37,8 +38,16 @@ async function answer(request) {
 
 const signal = timeoutMillis => timeoutMillis ? AbortSignal.timeout(timeoutMillis) : undefined;
 
-const send = (name, parameters, timeoutMillis, options = {}) =>
-  answer(fetch(REQUESTS + name + '?' + new URLSearchParams(parameters), {...options, signal: signal(timeoutMillis)}));
+/** The time of the user's last input. Requests report it, so that those that the page sends by itself do not prolong the login. */
+let inputAt = Date.now();
+for (const type of ['pointerdown', 'click', 'keydown', 'input', 'wheel', 'hashchange']) {
+  addEventListener(type, () => {
+    inputAt = Date.now();
+  }, {capture: true, passive: true});
+}
+
+const send = (name, parameters, timeoutMillis, options = {}) => answer(fetch(REQUESTS + name + '?' + new URLSearchParams(parameters),
+  {...options, headers: {'Console-Idle-Millis': Math.max(0, Date.now() - inputAt)}, signal: signal(timeoutMillis)}));
 
 function checkLogin(failure) {
   if (isDenial(failure)) {
@@ -55,7 +64,7 @@ const withRenewedLogin = request => request().catch(async failure => {
 });
 
 /** Returns the user and their permissions. */
-export const getVisitor = () => send('visitor', {});
+export const getVisitor = () => send('visitor', {}, VISITOR_MILLIS);
 
 export const get = (name, parameters = {}, timeoutMillis = 0) => send(name, parameters, timeoutMillis).catch(checkLogin);
 
