@@ -83,7 +83,7 @@ final class WebSessions implements AutoCloseable {
 
     /**
      * Returns the visitor that sent a request, or empty if a login is required. Only {@link #reader} and {@link #writer} grant access to znodes,
-     * because a guest is also returned while the server cannot tell whether it admits one.
+     * because a guest is also returned while the server starts and cannot check its admission.
      */
     Optional<WebSession> of(PageRequest request) {
         removeIdle();
