@@ -183,7 +183,7 @@ class HttpCredentialsIT {
             fill(client);
             Set<String> routes = HttpRoutes.discover(admin);
             Set<String> operators = union(List.of(
-                    routes("/console/api/", "deletions diagnostics earlier history"),
+                    routes("/console/api/", "deletions diagnostics history"),
                     routes("/history/", "changes deletions znodes")));
             assertEquals(
                     union(List.of(PATH_COMMANDS, SNAPSHOT, CONSOLE, operators)),
