@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -100,6 +101,33 @@ class ImageEntryIT {
             }
         }
         assertEquals("3\n", Files.readString(directory.resolve("data/myid")));
+    }
+
+    @Test
+    void anOmittedHeapIsLeftToJava() throws Exception {
+        Map<String, String> official = official(Ports.free());
+        official.put("ZK_SERVER_HEAP", "omit");
+        assertNoHeapOption("docker-entrypoint.sh", official);
+        for (String name : List.of("ZK_SERVER_HEAP", "ZOO_HEAP_SIZE")) {
+            Map<String, String> bitnami = bitnami(Ports.free());
+            bitnami.put(name, "omit");
+            assertNoHeapOption("bitnami-entrypoint.sh", bitnami);
+        }
+    }
+
+    private void assertNoHeapOption(String entryPoint, Map<String, String> variables) throws Exception {
+        variables.put("SERVER_JVMFLAGS", "");
+        // The Bitnami variant prepares a server only if an argument names its run script.
+        try (Running printed = enter(entryPoint, variables, "sh", "-c", "zkServer.sh print-cmd", BITNAMI_RUN)) {
+            assertEquals(0, printed.exitCode(), printed::text);
+            assertTrue(printed.text().contains("QuorumPeerMain"), printed::text);
+            assertEquals(
+                    List.of(),
+                    Stream.of("-Xmx", "ErgoHeapSizeLimit")
+                            .filter(printed.text()::contains)
+                            .toList(),
+                    printed::text);
+        }
     }
 
     private Path initialZnodes(String... records) throws Exception {
