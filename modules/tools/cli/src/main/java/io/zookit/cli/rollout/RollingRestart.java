@@ -331,7 +331,8 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
         String host = host(id, before).orElseThrow();
         members.print("[%d/%d] Restarting server %d on %s.".formatted(total - remaining.size() + 1, total, id, host));
         Member old = requireMember(prepare(id, before), id);
-        Future<?> downtime = instance(old) == null && old.state() != MemberState.DOWN
+        // An instance id or the end of a drain is evidence enough.
+        Future<?> downtime = instance(old) == null && old.state() != MemberState.DOWN && !old.draining()
                 ? members.downtime(requireNonNull(old.address()))
                 : CompletableFuture.completedFuture(null);
         try {
@@ -412,7 +413,7 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
     private static boolean hasRestarted(Member old, Member member, boolean wasDown) {
         return MemberDrain.isSupported(member)
                 && (!Objects.equals(instance(old), instance(member))
-                        || (instance(old) == null && (wasDown || old.draining()) && !member.draining()));
+                        || (instance(old) == null && wasDown && !member.draining()));
     }
 
     @Override
