@@ -2,6 +2,7 @@
 
 import {ask, element} from './dom.js';
 import {postChange} from './server.js';
+import {confirmed, findZnode} from './writes.js';
 
 const PERMISSIONS = {c: 'Create', d: 'Delete', r: 'Read', w: 'Write', a: 'Admin'};
 const ID_EXAMPLES = {world: 'anyone', auth: 'empty: the current user', digest: 'user:hash', ip: '10.0.0.0/8', x509: 'CN=client', sasl: 'principal'};
@@ -51,6 +52,15 @@ function lockoutWarning(entries, user) {
   return has('r') ? '' : `No entry grants Read to ${user}. You may be unable to open this znode in the console.`;
 }
 
+/** Resolves to whether the ACL of a znode has been set to some entries since it was displayed. */
+async function wasAclSetTo(entries, znode, user) {
+  // The server replaces the scheme auth with the user's digest, and removes duplicates.
+  const normalized = acl => [...new Set(acl.map(entry =>
+    entry.startsWith('auth:') || entry.startsWith(`digest:${user}:`) ? `auth::${parse(entry).letters}` : entry))].sort().join('\n');
+  const current = await findZnode(znode.path);
+  return current?.czxid === znode.czxid && current.aversion !== znode.aversion && normalized(current.acl) === normalized(entries);
+}
+
 /** Resolves to true if the ACL was saved. */
 export function editAcl(znode, user) {
   const rows = new Set();
@@ -82,6 +92,7 @@ export function editAcl(znode, user) {
     element('div', {}, element('button', {type: 'button', click: () => add({scheme: '', id: '', letters: 'r'}).scheme.focus()}, 'Add entry')),
     warning,
   ], 'Save', async () => {
-    await postChange('acl', znode, {version: znode.aversion}, entries().join('\n'));
+    const saved = entries();
+    await confirmed(postChange('acl', znode, {version: znode.aversion}, saved.join('\n')), () => wasAclSetTo(saved, znode, user));
   }, {wide: true, dirty: () => entries().join('\n') !== znode.acl.join('\n')});
 }
