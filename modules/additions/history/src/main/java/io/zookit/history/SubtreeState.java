@@ -99,31 +99,27 @@ final class SubtreeState implements StateSink {
     }
 
     private @Nullable PastZnode applyWrite(TxnHeader header, Txn write, @Nullable PastZnode before) {
-        if (write instanceof Txn.Create create) {
-            return create(header, create);
-        }
-        if (write instanceof Txn.Delete delete) {
-            delete(header, delete.path());
-            return null;
-        }
-        if (before == null) {
-            return null;
-        }
+        return switch (write) {
+            case Txn.Create create -> create(header, create);
+            case Txn.Delete delete -> {
+                delete(header, delete.path());
+                yield null;
+            }
+            case Txn.SetData set -> before == null ? null : setData(header, set, before);
+            case Txn.SetAcl set -> before == null ? null : setAcl(set, before);
+            case Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> throw new IllegalArgumentException("not a write: " + write.type());
+        };
+    }
+
+    private PastZnode setData(TxnHeader header, Txn.SetData set, PastZnode before) {
         PersistedStat old = before.stat();
-        if (write instanceof Txn.SetData set) {
-            PersistedStat stat = new PersistedStat(
-                    old.czxid(),
-                    header.zxid(),
-                    old.ctime(),
-                    header.timeMillis(),
-                    set.version(),
-                    old.cversion(),
-                    old.aversion(),
-                    old.ephemeralOwner(),
-                    old.pzxid());
-            return put(new PastZnode(before.path(), set.data(), before.acl(), stat));
-        }
-        Txn.SetAcl set = (Txn.SetAcl) write;
+        PersistedStat stat = new PersistedStat(
+                old.czxid(), header.zxid(), old.ctime(), header.timeMillis(), set.version(), old.cversion(), old.aversion(), old.ephemeralOwner(), old.pzxid());
+        return put(new PastZnode(before.path(), set.data(), before.acl(), stat));
+    }
+
+    private PastZnode setAcl(Txn.SetAcl set, PastZnode before) {
+        PersistedStat old = before.stat();
         PersistedStat stat = with(old, old.cversion(), set.aversion(), old.pzxid());
         return put(new PastZnode(before.path(), before.data(), shared(set.acl()), stat));
     }

@@ -1,5 +1,7 @@
 package io.zookit.history;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -44,20 +46,21 @@ final class Writes {
     }
 
     private static boolean isWrite(Txn txn) {
-        return txn instanceof Txn.SetData
-                || txn instanceof Txn.Create
-                || txn instanceof Txn.Delete
-                || txn instanceof Txn.SetAcl;
+        return pathOrNull(txn) != null;
     }
 
     /** Returns the path of an element of {@link #of}. */
     static String path(Txn write) {
-        if (write instanceof Txn.SetData set) {
-            return set.path();
-        }
-        if (write instanceof Txn.Create create) {
-            return create.path();
-        }
-        return write instanceof Txn.Delete delete ? delete.path() : ((Txn.SetAcl) write).path();
+        return Objects.requireNonNull(pathOrNull(write));
+    }
+
+    private static @Nullable String pathOrNull(Txn txn) {
+        return switch (txn) {
+            case Txn.SetData set -> set.path();
+            case Txn.Create create -> create.path();
+            case Txn.Delete delete -> delete.path();
+            case Txn.SetAcl set -> set.path();
+            case Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> null;
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.zookit.client;
 
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.RequestEncoder;
@@ -34,7 +35,7 @@ final class KeeperCalls {
                         ErrorCode.UNIMPLEMENTED, path, false, "The server cannot delete a subtree atomically: " + path);
             }
             Call<String> call = sender.call(OpCode.DELETE, path, body, response -> path);
-            call.number = KeeperProtocol.REMOVE_RECURSIVE;
+            call.number = KeeperOpCodes.REMOVE_RECURSIVE;
             call.requiredFeatures = KeeperFeatures.REMOVE_RECURSIVE;
             // A reconnect discards the feature flags, so the request may fail with UNIMPLEMENTED without being sent. In
             // that case, read the flags of the new connection and retry once.
@@ -50,7 +51,7 @@ final class KeeperCalls {
         byte[] body = KeeperProtocol.listRequest(sender.toServer(path), withData);
         Supplier<CompletableFuture<Optional<T>>> list = () -> {
             Call<T> call = sender.call(OpCode.GET_CHILDREN2, path, body, decoder);
-            call.number = KeeperProtocol.LIST_WITH_STAT_AND_DATA;
+            call.number = KeeperOpCodes.LIST_WITH_DATA;
             call.requiredFeatures = KeeperFeatures.LIST_WITH_STAT_AND_DATA;
             // On any error except NO_NODE, return empty so that the caller falls back to standard requests. If the
             // error is not specific to this operation, those requests report it.

@@ -1,5 +1,6 @@
 package io.zookit.client;
 
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.wire.JuteReader;
@@ -21,13 +22,13 @@ import java.util.Set;
  * succeeds, every third attempt therefore uses version 0, which Keeper accepts. If such an attempt reaches a server
  * that is not Keeper, the client reconnects with its normal version so that it can still use Zookit's protocol
  * extensions.
+ *
+ * <p>Each connection calls {@link #beginHandshake}, then {@link #handshakeAccepted}, and then {@link #identify} if that call requests it.
  */
 final class KeeperProtocol {
 
     static final String FLAGS_PATH = "/keeper/feature_flags";
     static final String VERSION_PATH = "/keeper/api_version";
-    static final int REMOVE_RECURSIVE = 503;
-    static final int LIST_WITH_STAT_AND_DATA = 506;
 
     /**
      * The xid of the request that identifies the server. No other request is outstanding at that time, so the xid
@@ -39,14 +40,17 @@ final class KeeperProtocol {
     private static final int ATTEMPTS_PER_FALLBACK = 3;
 
     private enum Peer {
-        UNKNOWN,
-        KEEPER,
-        OTHER
+        /** The fallback is disabled, or a server has accepted a handshake and is not known to be Keeper. */
+        ZOOKEEPER,
+        /** No handshake has succeeded, and the current one uses the normal version. */
+        TRYING_NORMAL,
+        /** No handshake has succeeded, and the current one uses version 0. */
+        TRYING_FALLBACK,
+        KEEPER
     }
 
-    private Peer peer = Peer.OTHER;
+    private Peer peer = Peer.ZOOKEEPER;
     private int attempts;
-    private boolean plain;
 
     /** Returns whether an error number is a real timeout. Only Keeper uses OPERATION_TIMEOUT in that sense. */
     boolean isTimeout(int error) {
@@ -55,23 +59,23 @@ final class KeeperProtocol {
 
     /** Enables the fallback. */
     void allow() {
-        peer = Peer.UNKNOWN;
+        peer = Peer.TRYING_NORMAL;
     }
 
     /** Returns whether the handshake that is about to begin uses protocol version 0. */
     boolean beginHandshake() {
         attempts = (attempts + 1) % ATTEMPTS_PER_FALLBACK;
-        plain = peer == Peer.KEEPER || (peer == Peer.UNKNOWN && attempts == 0);
-        return plain;
+        if (peer == Peer.TRYING_NORMAL || peer == Peer.TRYING_FALLBACK) {
+            peer = attempts == 0 ? Peer.TRYING_FALLBACK : Peer.TRYING_NORMAL;
+        }
+        return peer == Peer.KEEPER || peer == Peer.TRYING_FALLBACK;
     }
 
     /** Records a successful handshake, and returns whether the server must be identified with a getData of {@link #VERSION_PATH}. */
     boolean handshakeAccepted() {
-        if (peer != Peer.UNKNOWN) {
-            return false;
-        }
-        peer = Peer.OTHER;
-        return plain;
+        boolean mayBeKeeper = peer == Peer.TRYING_FALLBACK;
+        peer = peer == Peer.KEEPER ? peer : Peer.ZOOKEEPER;
+        return mayBeKeeper;
     }
 
     /**
@@ -98,7 +102,7 @@ final class KeeperProtocol {
         return Byte.toUnsignedInt(first[0]) << Byte.SIZE | Byte.toUnsignedInt(first[1]);
     }
 
-    /** Encodes a {@link #LIST_WITH_STAT_AND_DATA} request for all children and their stats, without a watch. */
+    /** Encodes a {@link KeeperOpCodes#LIST_WITH_DATA} request for all children and their stats, without a watch. */
     static byte[] listRequest(String serverPath, boolean withData) {
         JuteWriter body = new JuteWriter(serverPath.length() + 2 * Integer.BYTES);
         body.writeString(serverPath);

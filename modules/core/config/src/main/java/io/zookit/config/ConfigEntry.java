@@ -32,16 +32,13 @@ public record ConfigEntry(String key, String value, Origin origin) {
     /** Like {@link #shown()}, with the value of {@link #shownValue(boolean)}. */
     public String shown(boolean declaredPublic) {
         String value = shownValue(declaredPublic);
-        if (origin instanceof Origin.FileLine at) {
-            return at.file() + ":" + at.line() + " " + key + "=" + value;
-        }
-        if (origin instanceof Origin.SystemProperty property) {
-            return "-D" + property.name() + "=" + value;
-        }
-        if (origin instanceof Origin.Argument argument) {
-            return "argument " + argument.position() + " " + key + "=" + value;
-        }
-        return origin instanceof Origin.Default ? key + "=" + value + " (default)" : key + "=" + value;
+        return switch (origin) {
+            case Origin.FileLine(String file, int line) -> file + ":" + line + " " + key + "=" + value;
+            case Origin.SystemProperty(String name) -> "-D" + name + "=" + value;
+            case Origin.Argument(int position) -> "argument " + position + " " + key + "=" + value;
+            case Origin.Application _ -> key + "=" + value;
+            case Origin.Default _ -> key + "=" + value + " (default)";
+        };
     }
 
     /**

@@ -35,7 +35,7 @@ public final class PurgeJob implements MemberJob {
     @Override
     public void run(MemberQuery query, Output output) {
         boolean reclaims = query.kind() == MemberQuery.Kind.RECLAIM;
-        int retained = reclaims ? 1 : (int) Math.max(1, Math.min(Integer.MAX_VALUE, query.argument()));
+        int retained = reclaims ? 1 : Math.clamp(query.argument(), 1, Integer.MAX_VALUE);
         retain.accept(retained);
         long snapshotZxid = 0;
         if (reclaims) {

@@ -16,6 +16,6 @@ public final class SessionTimeouts {
      */
     public static int negotiate(int requestedMillis, int minMillis, int maxMillis) {
         Check.state(0 < minMillis && minMillis <= maxMillis, "session timeouts need 0 < shortest <= longest");
-        return Math.max(minMillis, Math.min(maxMillis, requestedMillis));
+        return Math.clamp(requestedMillis, minMillis, maxMillis);
     }
 }

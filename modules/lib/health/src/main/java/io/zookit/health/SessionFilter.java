@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import java.net.Inet6Address;
 import io.zookit.model.Zxid;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -47,10 +48,9 @@ public final class SessionFilter implements Predicate<String> {
 
     private void addIpv6(String literal, String port) {
         try {
-            // The brackets prevent a DNS lookup.
-            String host = InetAddress.getByName("[" + literal + "]").getHostAddress();
+            String host = Inet6Address.ofLiteral(literal).getHostAddress();
             spellings.add(port.isEmpty() ? host : host + (host.contains(":") ? "]" : "") + port);
-        } catch (UnknownHostException noAddress) {
+        } catch (IllegalArgumentException noAddress) {
             // The filter is then only text.
         }
     }

@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ChangesRequest;
@@ -19,16 +20,6 @@ import java.util.Arrays;
  */
 record Request(
         byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken, boolean isRepeatableRead) {
-    // The opcodes of ClickHouse Keeper.
-    static final int FILTERED_LIST = 500;
-    static final int CHECK_NOT_EXISTS = 501;
-    static final int CREATE_IF_NOT_EXISTS = 502;
-    static final int REMOVE_RECURSIVE = 503;
-    static final int CHECK_STAT = 504;
-    static final int TRY_REMOVE = 505;
-    static final int LIST_WITH_DATA = 506;
-    static final int LIST_RECURSIVE = 507;
-
     /** The server changes the znodes below this path without transactions. */
     private static final byte[] SERVER_PATH = ZnodePath.ZOOKEEPER.getBytes(StandardCharsets.UTF_8);
 
@@ -91,13 +82,13 @@ record Request(
         OpCode standard = OpCode.ofCode(opcode);
         if (standard == null) {
             return switch (opcode) {
-                case FILTERED_LIST,
-                        CHECK_NOT_EXISTS,
-                        CHECK_STAT,
-                        LIST_WITH_DATA,
-                        LIST_RECURSIVE,
+                case KeeperOpCodes.FILTERED_LIST,
+                        KeeperOpCodes.CHECK_NOT_EXISTS,
+                        KeeperOpCodes.CHECK_STAT,
+                        KeeperOpCodes.LIST_WITH_DATA,
+                        KeeperOpCodes.LIST_RECURSIVE,
                         ChangesRequest.NUMBER -> Kind.READ;
-                case CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE, TRY_REMOVE -> Kind.WRITE;
+                case KeeperOpCodes.CREATE_IF_NOT_EXISTS, KeeperOpCodes.REMOVE_RECURSIVE, KeeperOpCodes.TRY_REMOVE -> Kind.WRITE;
                 default -> Kind.UNKNOWN;
             };
         }

@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.wire.KeeperOpCodes;
 import static io.zookit.relay.WatchSet.CHILD;
 import static io.zookit.relay.WatchSet.DATA;
 import static io.zookit.relay.WatchSet.PERSISTENT;
@@ -88,17 +89,17 @@ final class WatchRequests {
         }
         boolean listsChildren = opcode == OpCode.GET_CHILDREN.code()
                 || opcode == OpCode.GET_CHILDREN2.code()
-                || opcode == Request.FILTERED_LIST
-                || opcode == Request.LIST_WITH_DATA;
+                || opcode == KeeperOpCodes.FILTERED_LIST
+                || opcode == KeeperOpCodes.LIST_WITH_DATA;
         return listsChildren ? CHILD : 0;
     }
 
     private static void skipArguments(int opcode, JuteReader request) {
         switch (opcode) {
-            case Request.FILTERED_LIST -> request.readByte();
-            case Request.LIST_WITH_DATA -> request.readRaw(3);
-            case Request.CHECK_NOT_EXISTS, Request.LIST_RECURSIVE -> request.readInt();
-            case Request.CHECK_STAT -> {
+            case KeeperOpCodes.FILTERED_LIST -> request.readByte();
+            case KeeperOpCodes.LIST_WITH_DATA -> request.readRaw(3);
+            case KeeperOpCodes.CHECK_NOT_EXISTS, KeeperOpCodes.LIST_RECURSIVE -> request.readInt();
+            case KeeperOpCodes.CHECK_STAT -> {
                 request.readInt();
                 request.readStat();
             }
@@ -113,13 +114,13 @@ final class WatchRequests {
     private static void skipResult(int opcode, JuteReader response) {
         if (opcode == OpCode.GET_DATA.code()) {
             response.readBuffer();
-        } else if (watchKind(opcode) == CHILD || opcode == Request.LIST_RECURSIVE) {
+        } else if (watchKind(opcode) == CHILD || opcode == KeeperOpCodes.LIST_RECURSIVE) {
             skipVector(response, response::readBuffer);
         }
         if (watchKind(opcode) != 0 && opcode != OpCode.GET_CHILDREN.code()) {
             response.readStat();
         }
-        if (opcode == Request.LIST_WITH_DATA) {
+        if (opcode == KeeperOpCodes.LIST_WITH_DATA) {
             skipVector(response, response::readStat);
             skipVector(response, response::readBuffer);
         }

@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.wire.KeeperOpCodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -51,7 +52,7 @@ class RelayRequestsTest extends RelayFixture {
 
     @Test
     void keepersWritesAreResentAsWrites() {
-        client(1, Request.TRY_REMOVE);
+        client(1, KeeperOpCodes.TRY_REMOVE);
         assertTrue(crash().move().hasWrites());
         assertXids(toMember, 1, Xid.RELAY_RESUME);
     }

@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.wire.KeeperOpCodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -76,9 +77,9 @@ class WatchTrackingTest extends RelayFixture {
 
     @Test
     void keepersListsSetChildWatches() {
-        client(1, Request.FILTERED_LIST, "/filtered", true, false);
+        client(1, KeeperOpCodes.FILTERED_LIST, "/filtered", true, false);
         member(1, 10L, 0);
-        client(2, Request.LIST_WITH_DATA, "/data", true, false, true, true);
+        client(2, KeeperOpCodes.LIST_WITH_DATA, "/data", true, false, true, true);
         member(2, 10L, 0);
         assertEquals("[[], [], [/filtered, /data], [], []]", watchesAfterCrash());
     }
@@ -94,11 +95,11 @@ class WatchTrackingTest extends RelayFixture {
         part(OpCode.EXISTS, "/forbidden", true).returns(ErrorCode.NO_AUTH.code());
         part(OpCode.GET_CHILDREN, "/list", true).returns(0, 2, "a", "b");
         part(OpCode.GET_CHILDREN2, "/list2", true).returns(0, 1, "a", STAT);
-        part(Request.FILTERED_LIST, "/filtered", true, false).returns(0, 0, STAT);
-        part(Request.LIST_WITH_DATA, "/full", true, false, true, true).returns(0, 1, "a", STAT, 1, STAT, 1, "value");
-        part(Request.LIST_RECURSIVE, "/tree", 100).returns(0, 1, "/tree/a");
-        part(Request.CHECK_NOT_EXISTS, "/absent", -1).returns(0);
-        part(Request.CHECK_STAT, "/stat", -1, STAT).returns(0);
+        part(KeeperOpCodes.FILTERED_LIST, "/filtered", true, false).returns(0, 0, STAT);
+        part(KeeperOpCodes.LIST_WITH_DATA, "/full", true, false, true, true).returns(0, 1, "a", STAT, 1, STAT, 1, "value");
+        part(KeeperOpCodes.LIST_RECURSIVE, "/tree", 100).returns(0, 1, "/tree/a");
+        part(KeeperOpCodes.CHECK_NOT_EXISTS, "/absent", -1).returns(0);
+        part(KeeperOpCodes.CHECK_STAT, "/stat", -1, STAT).returns(0);
         part(OpCode.EXISTS, "/last", true).returns(0, STAT);
         completeMultiRead();
         assertEquals("[[/data, /awaited, /last], [], [/list, /list2, /filtered, /full], [], []]", watchesAfterCrash());

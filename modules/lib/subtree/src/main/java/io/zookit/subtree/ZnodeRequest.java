@@ -1,5 +1,6 @@
 package io.zookit.subtree;
 
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.wire.RequestEncoder;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record ZnodeRequest(OpCode operation, String path, byte[] body) {
-
-    private static final int REMOVE_RECURSIVE = 503;
 
     /** Returns a read request that sets no watch. */
     public static ZnodeRequest read(OpCode operation, String path) {
@@ -51,14 +50,14 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
     public static ZnodeRequest deleteSubtree(String path, int version, int znodesMax) {
         RequestEncoder.Multi multi = new RequestEncoder.Multi();
         multi.add(OpCode.CHECK, RequestEncoder.pathAndInt(path, version));
-        multi.add(REMOVE_RECURSIVE, RequestEncoder.pathAndInt(path, znodesMax));
+        multi.add(KeeperOpCodes.REMOVE_RECURSIVE, RequestEncoder.pathAndInt(path, znodesMax));
         return new ZnodeRequest(OpCode.MULTI, path, multi.finish());
     }
 
     /** Returns a multi that deletes nothing. It fails with {@code NO_NODE} if a recursive remove would succeed, and otherwise with its error. */
     public static ZnodeRequest tryDeleteSubtree(String path) {
         RequestEncoder.Multi multi = new RequestEncoder.Multi();
-        multi.add(REMOVE_RECURSIVE, RequestEncoder.pathAndInt(path, Integer.MAX_VALUE));
+        multi.add(KeeperOpCodes.REMOVE_RECURSIVE, RequestEncoder.pathAndInt(path, Integer.MAX_VALUE));
         multi.add(OpCode.DELETE, RequestEncoder.pathAndInt(path, Write.WRONG_VERSION));
         return new ZnodeRequest(OpCode.MULTI, path, multi.finish());
     }
@@ -77,19 +76,15 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
     }
 
     private static ZnodeRequest of(Write write) {
-        if (write instanceof Write.Create create) {
-            byte[] body = RequestEncoder.create(
-                    create.path(), create.data(), create.acl(), create.mode(), create.ttlMillis());
-            return new ZnodeRequest(RequestEncoder.createOperation(create.mode()), create.path(), body);
-        }
-        if (write instanceof Write.SetData set) {
-            return setData(set.path(), set.data(), set.version());
-        }
-        if (write instanceof Write.SetAcl set) {
-            return setAcl(set.path(), set.acl(), set.aversion());
-        }
-        return write instanceof Write.Delete delete
-                ? delete(delete.path(), delete.version())
-                : withVersion(OpCode.CHECK, write.path(), ((Write.Check) write).version());
+        return switch (write) {
+            case Write.Create create -> new ZnodeRequest(
+                    RequestEncoder.createOperation(create.mode()),
+                    create.path(),
+                    RequestEncoder.create(create.path(), create.data(), create.acl(), create.mode(), create.ttlMillis()));
+            case Write.SetData set -> setData(set.path(), set.data(), set.version());
+            case Write.SetAcl set -> setAcl(set.path(), set.acl(), set.aversion());
+            case Write.Delete(String path, int version) -> delete(path, version);
+            case Write.Check(String path, int version) -> withVersion(OpCode.CHECK, path, version);
+        };
     }
 }

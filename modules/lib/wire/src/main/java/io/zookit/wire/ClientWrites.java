@@ -23,12 +23,13 @@ public final class ClientWrites {
     }
 
     private static boolean isWrite(Txn txn) {
-        if (txn instanceof Txn.Multi multi) {
-            return !multi.isRejected() && multi.parts().stream().anyMatch(ClientWrites::isWrite);
-        }
-        return txn instanceof Txn.Create
-                || txn.type() == OpCode.DELETE
-                || (txn instanceof Txn.SetAcl acl && !acl.path().equals(ZnodePath.CONFIG))
-                || (txn instanceof Txn.SetData set && !set.path().equals(ZnodePath.CONFIG));
+        return switch (txn) {
+            case Txn.Multi multi -> !multi.isRejected() && multi.parts().stream().anyMatch(ClientWrites::isWrite);
+            case Txn.Create _ -> true;
+            case Txn.Delete delete -> delete.type() == OpCode.DELETE;
+            case Txn.SetAcl set -> !set.path().equals(ZnodePath.CONFIG);
+            case Txn.SetData set -> !set.path().equals(ZnodePath.CONFIG);
+            case Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> false;
+        };
     }
 }

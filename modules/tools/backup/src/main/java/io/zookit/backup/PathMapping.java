@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.export.SubtreeEntry;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.ZnodePath;
 import org.jspecify.annotations.Nullable;
@@ -56,11 +57,7 @@ record PathMapping(String savedRoot, String targetRoot, String selectedRoot, boo
     }
 
     private String toTargetPath(String path) {
-        if (path.equals(savedRoot)) {
-            return targetRoot;
-        }
-        String below = savedRoot.equals(ZnodePath.ROOT) ? path : path.substring(savedRoot.length());
-        return targetRoot.equals(ZnodePath.ROOT) ? below : targetRoot + below;
+        return SubtreeEntry.resolve(targetRoot, SubtreeEntry.relativize(savedRoot, path));
     }
 
     /** Returns the target path of the restored subtree's root. */

@@ -1,5 +1,6 @@
 package io.zookit.auth.ip;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -73,16 +74,15 @@ final class AddressText {
             return null;
         }
         try {
-            // The JDK never looks up a text in brackets. It returns an IPv4-mapped address as IPv4, which a prefix
-            // length would not fit.
-            byte[] address = InetAddress.getByName("[" + text + "]").getAddress();
+            // The JDK returns an IPv4-mapped address as IPv4, which a prefix length would not fit.
+            byte[] address = Inet6Address.ofLiteral(text).getAddress();
             return address.length == V6_BYTES
                     ? address
                     : ByteBuffer.allocate(V6_BYTES)
                             .put(MAPPED_PREFIX)
                             .put(address)
                             .array();
-        } catch (UnknownHostException invalid) {
+        } catch (IllegalArgumentException invalid) {
             return null;
         }
     }

@@ -35,7 +35,7 @@ record RemoveRecursive(String path, long limit) implements ExtendedWrite {
         if (allowed != ErrorCode.OK || tree.find(path) == null) {
             return allowed;
         }
-        long countMax = Math.max(1, Math.min(limit, ZNODES_MAX));
+        long countMax = Math.clamp(limit, 1, ZNODES_MAX);
         long characters = path.length();
         List<String> paths = new ArrayList<>(List.of(path));
         for (int i = 0; i < paths.size(); i++) {

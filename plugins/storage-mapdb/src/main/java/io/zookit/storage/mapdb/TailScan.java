@@ -23,7 +23,7 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
      */
     static TailScan of(DiskVolume volume, SegmentHeader header, long start) {
         long limit = volume.length();
-        byte[] chunk = new byte[(int) Math.max(0, Math.min(CHUNK_BYTES, limit - start))];
+        byte[] chunk = new byte[Math.clamp(limit - start, 0, CHUNK_BYTES)];
         byte[] zeros = new byte[chunk.length];
         long nonZeroEnd = start;
         long witness = -1;

@@ -88,7 +88,7 @@ final class Chunks {
             last = null;
             // Size the next chunk like this one: the next cycle probably sends a similar amount, so the chunk will not
             // have to grow.
-            expectedBytes = Math.max(CHUNK_BYTES_MIN, Math.min(CHUNK_BYTES_MAX, only.readableBytes()));
+            expectedBytes = Math.clamp(only.readableBytes(), CHUNK_BYTES_MIN, CHUNK_BYTES_MAX);
         }
         return only;
     }

@@ -85,28 +85,23 @@ public final class ClientZnodeSession implements ZnodeSession {
             return client.multi(
                     transaction.stream().map(ClientZnodeSession::change).toList());
         }
-        Write write = transaction.get(0);
-        if (write instanceof Write.Create create) {
-            return client.create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
-        }
-        if (write instanceof Write.SetData set) {
-            return client.set(set.path(), set.data(), set.version());
-        }
-        return write instanceof Write.SetAcl set
-                ? client.setAccessList(set.path(), set.acl(), set.aversion())
-                : client.delete(write.path(), ((Write.Delete) write).version());
+        return switch (transaction.getFirst()) {
+            case Write.Create create -> client.create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
+            case Write.SetData set -> client.set(set.path(), set.data(), set.version());
+            case Write.SetAcl set -> client.setAccessList(set.path(), set.acl(), set.aversion());
+            case Write.Delete(String path, int version) -> client.delete(path, version);
+            case Write.Check _ -> throw new IllegalArgumentException("a check needs a multi");
+        };
     }
 
     private static Change change(Write write) {
-        if (write instanceof Write.Create create) {
-            return new Change.Create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
-        }
-        if (write instanceof Write.SetData set) {
-            return new Change.SetData(set.path(), set.data(), set.version());
-        }
-        return write instanceof Write.Delete delete
-                ? new Change.Delete(delete.path(), delete.version())
-                : new Change.Check(write.path(), ((Write.Check) write).version());
+        return switch (write) {
+            case Write.Create create -> new Change.Create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
+            case Write.SetData set -> new Change.SetData(set.path(), set.data(), set.version());
+            case Write.Delete(String path, int version) -> new Change.Delete(path, version);
+            case Write.Check(String path, int version) -> new Change.Check(path, version);
+            case Write.SetAcl _ -> throw new IllegalArgumentException("a multi cannot set an ACL");
+        };
     }
 
     @Override

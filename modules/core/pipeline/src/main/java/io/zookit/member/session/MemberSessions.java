@@ -304,12 +304,11 @@ public final class MemberSessions implements SessionRoute {
 
     /** Handles an applied transaction, if it creates, moves or closes a session. */
     public void applied(TxnHeader header, Txn txn, @Nullable ClientConnection requester) {
-        if (txn instanceof Txn.CreateSession create) {
-            onSessionCreated(header, create.timeoutMillis(), requester);
-        } else if (txn instanceof Txn.CloseSession) {
-            onSessionClosed(header.sessionId(), requester);
-        } else if (txn instanceof Txn.Rejected rejected && MoveRecords.hasToken(header)) {
-            onMoveDecided(header, rejected);
+        switch (txn) {
+            case Txn.CreateSession(int timeoutMillis) -> onSessionCreated(header, timeoutMillis, requester);
+            case Txn.CloseSession _ -> onSessionClosed(header.sessionId(), requester);
+            case Txn.Rejected rejected when MoveRecords.hasToken(header) -> onMoveDecided(header, rejected);
+            case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.Rejected _ -> {}
         }
     }
 

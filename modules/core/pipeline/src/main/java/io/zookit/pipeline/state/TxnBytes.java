@@ -22,16 +22,12 @@ public final class TxnBytes {
     }
 
     private static long objectBytes(Txn txn) {
-        long bytes = CHANGE_BYTES;
-        if (txn instanceof Txn.Create create) {
-            bytes += (long) ACL_ENTRY_BYTES * create.acl().size();
-        } else if (txn instanceof Txn.SetAcl set) {
-            bytes += (long) ACL_ENTRY_BYTES * set.acl().size();
-        } else if (txn instanceof Txn.Multi multi) {
-            for (Txn part : multi.parts()) {
-                bytes += objectBytes(part);
-            }
-        }
-        return bytes;
+        long ownBytes = switch (txn) {
+            case Txn.Create create -> (long) ACL_ENTRY_BYTES * create.acl().size();
+            case Txn.SetAcl set -> (long) ACL_ENTRY_BYTES * set.acl().size();
+            case Txn.Multi multi -> multi.parts().stream().mapToLong(TxnBytes::objectBytes).sum();
+            case Txn.Delete _, Txn.SetData _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> 0;
+        };
+        return CHANGE_BYTES + ownBytes;
     }
 }

@@ -73,14 +73,12 @@ final class DataProfile implements BlockContent {
     }
 
     private void add(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            add(create.path(), create.data() == null ? 0 : create.data().length, create.acl());
-        } else if (txn instanceof Txn.SetData set) {
-            add(set.path(), set.data() == null ? 0 : set.data().length, List.of());
-        } else if (txn instanceof Txn.SetAcl set) {
-            add(set.path(), 0, set.acl());
-        } else if (txn instanceof Txn.Multi multi) {
-            multi.parts().forEach(this::add);
+        switch (txn) {
+            case Txn.Create create -> add(create.path(), create.data() == null ? 0 : create.data().length, create.acl());
+            case Txn.SetData set -> add(set.path(), set.data() == null ? 0 : set.data().length, List.of());
+            case Txn.SetAcl set -> add(set.path(), 0, set.acl());
+            case Txn.Multi multi -> multi.parts().forEach(this::add);
+            case Txn.Delete _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> {}
         }
     }
 

@@ -55,7 +55,7 @@ public final class PoolDemand implements TimedTask {
         this.memory = memory;
         this.stored = stored;
         this.listener = listener;
-        periodMillis = Math.max(PERIOD_MILLIS_MIN, Math.min(PERIOD_MILLIS_MAX, sessionTimeoutMillisMax));
+        periodMillis = Math.clamp(sessionTimeoutMillisMax, PERIOD_MILLIS_MIN, PERIOD_MILLIS_MAX);
         // A demand beyond the pool stems from a larger heap.
         previousPeakBytes = stored.bytes() > memory.budget().poolBytes() ? 0 : stored.bytes();
         report(previousPeakBytes);

@@ -123,14 +123,12 @@ public final class ApplyStage {
     }
 
     private void countWritten(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            countWritten(create.path(), create.data());
-        } else if (txn instanceof Txn.SetData set) {
-            countWritten(set.path(), set.data());
-        } else if (txn instanceof Txn.Delete delete) {
-            countWritten(delete.path(), null);
-        } else if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
-            multi.parts().forEach(this::countWritten);
+        switch (txn) {
+            case Txn.Create create -> countWritten(create.path(), create.data());
+            case Txn.SetData set -> countWritten(set.path(), set.data());
+            case Txn.Delete delete -> countWritten(delete.path(), null);
+            case Txn.Multi multi when !multi.isRejected() -> multi.parts().forEach(this::countWritten);
+            case Txn.Multi _, Txn.SetAcl _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> {}
         }
     }
 
