@@ -140,18 +140,11 @@ final class UpdateHandler {
     }
 
     private static Acl aclEntry(String line) {
-        Acl entry;
         try {
-            entry = AclText.parse(line);
+            return AclText.parse(line);
         } catch (IllegalArgumentException invalid) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "invalid ACL entry: " + invalid.getMessage());
         }
-        if (SavedZnode.isMasked(entry)) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST,
-                    "the server has hidden a password hash in this ACL; editing it requires the ADMIN permission");
-        }
-        return entry;
     }
 
     /** Starts the preview of a delete, or continues the preview with the given id. */

@@ -110,41 +110,6 @@ class HttpAccessIT {
         }
     }
 
-    private static Stream<String> matches(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
-    }
-
-    private static String sources(String module, String fileNames) throws IOException {
-        StringBuilder text = new StringBuilder();
-        try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
-            for (Path file : files.filter(each -> each.getFileName().toString().matches(fileNames))
-                    .toList()) {
-                text.append(Files.readString(file));
-            }
-        }
-        return text.toString();
-    }
-
-    /** The commands that the server lists, the path literals in the sources, and the cases of the console's dispatchers. */
-    private Set<String> discoverRoutes() throws IOException {
-        Set<String> routes = matches(
-                        "href=\"([^\"]+)\"", HttpPage.get(admin, "/commands").body())
-                .collect(Collectors.toCollection(TreeSet::new));
-        // The path of the index is the default of a key, so it is not in the sources below.
-        routes.add("/commands");
-        for (String module :
-                List.of("modules/lib/http", "plugins/admin", "plugins/metrics-prometheus", "plugins/console")) {
-            matches("\"(/[\\w-]+)\"", sources(module, "(?!HistoryPages).*\\.java"))
-                    .forEach(routes::add);
-        }
-        matches("PATH \\+ \"(/[\\w-]+)\"", sources("plugins/admin", "HistoryPages\\.java"))
-                .forEach(name -> routes.add("/history" + name));
-        matches("case (\"[^>]+)->", sources("plugins/console", "(QueryHandler|UpdateHandler|ConsolePages)\\.java"))
-                .flatMap(labels -> matches("\"([^\"]+)\"", labels))
-                .forEach(name -> routes.add("/console/api/" + name));
-        return routes;
-    }
-
     private static HttpResponse<String> send(int port, String method, String target, byte[] body, String... headers)
             throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))
@@ -184,7 +149,7 @@ class HttpAccessIT {
                         "metricsProvider.httpHost=127.0.0.1",
                         "metricsProvider.httpPort=" + metrics);
                 Client client = Client.connect(server)) {
-            assertEquals(ROUTES.keySet(), discoverRoutes(), "classify each route in this test");
+            assertEquals(ROUTES.keySet(), HttpRoutes.discover(admin), "classify each route in this test");
             client.zk().addAuthInfo("digest", bytes(OWNER));
             client.zk().create("/vault", bytes(DATA), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             client.zk().create("/vault/unlisted", bytes(DATA), Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
@@ -367,7 +332,7 @@ class HttpAccessIT {
             int found = 0;
             while (true) {
                 assertEquals(200, page.status(), page::body);
-                found += (int) matches("(\"/)", page.body()).count();
+                found += (int) HttpRoutes.matches("(\"/)", page.body()).count();
                 if (page.body().contains("\"done\":true")) {
                     break;
                 }
