@@ -9,6 +9,6 @@ module io.zookit.diagnostics {
 
     exports io.zookit.diagnostics;
 
-    provides io.zookit.operator.Diagnostics.Provider with
+    provides io.zookit.pipeline.operator.Diagnostics.Provider with
             io.zookit.diagnostics.DiagnosticsProvider;
 }

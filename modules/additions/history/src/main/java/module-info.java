@@ -13,6 +13,6 @@ module io.zookit.history {
 
     exports io.zookit.history;
 
-    provides io.zookit.operator.HistoryJobs.Provider with
+    provides io.zookit.pipeline.operator.HistoryJobs.Provider with
             io.zookit.history.HistoryProvider;
 }

@@ -8,6 +8,6 @@ module io.zookit.moves {
 
     exports io.zookit.moves;
 
-    provides io.zookit.node.SessionMoves.Provider with
+    provides io.zookit.pipeline.SessionMoves.Provider with
             io.zookit.moves.SessionMovesProvider;
 }

@@ -21,22 +21,22 @@ module io.zookit.pipeline {
     requires org.slf4j;
     requires static org.jspecify;
 
-    exports io.zookit.member.peer to
+    exports io.zookit.pipeline.member.peer to
             io.zookit.server;
-    exports io.zookit.member.secret to
+    exports io.zookit.pipeline.member.secret to
             io.zookit.server,
             io.zookit.simulator;
-    exports io.zookit.member.session to
+    exports io.zookit.pipeline.member.session to
             io.zookit.moves;
-    exports io.zookit.member.state to
+    exports io.zookit.pipeline.member.state to
             io.zookit.moves,
             io.zookit.server,
             io.zookit.simulator;
-    exports io.zookit.node to
+    exports io.zookit.pipeline to
             io.zookit.moves,
             io.zookit.server,
             io.zookit.simulator;
-    exports io.zookit.operator to
+    exports io.zookit.pipeline.operator to
             io.zookit.diagnostics,
             io.zookit.history,
             io.zookit.server,
@@ -69,7 +69,7 @@ module io.zookit.pipeline {
             io.zookit.server,
             io.zookit.simulator;
 
-    uses io.zookit.node.SessionMoves.Provider;
-    uses io.zookit.operator.Diagnostics.Provider;
-    uses io.zookit.operator.HistoryJobs.Provider;
+    uses io.zookit.pipeline.SessionMoves.Provider;
+    uses io.zookit.pipeline.operator.Diagnostics.Provider;
+    uses io.zookit.pipeline.operator.HistoryJobs.Provider;
 }

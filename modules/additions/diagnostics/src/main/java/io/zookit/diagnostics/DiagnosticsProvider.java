@@ -1,7 +1,7 @@
 package io.zookit.diagnostics;
 
 import io.zookit.operation.UserNames;
-import io.zookit.operator.Diagnostics;
+import io.zookit.pipeline.operator.Diagnostics;
 import io.zookit.pipeline.state.ServerContext;
 
 /** Provides the diagnostics to a server. */

@@ -5,7 +5,7 @@ import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.metrics.ShortKey;
-import io.zookit.operator.MemberQueries;
+import io.zookit.pipeline.operator.MemberQueries;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Znode;
 import java.util.ArrayList;

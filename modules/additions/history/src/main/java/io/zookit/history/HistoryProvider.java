@@ -1,6 +1,6 @@
 package io.zookit.history;
 
-import io.zookit.operator.HistoryJobs;
+import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.storage.StorageArchive;

@@ -1,6 +1,6 @@
 package io.zookit.history;
 
-import io.zookit.operator.HistoryJobs;
+import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageArchive.Segment;

@@ -2,7 +2,7 @@ package io.zookit.history;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
-import io.zookit.operator.HistoryJobs;
+import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.HistoryAccess;

@@ -1,6 +1,6 @@
 package io.zookit.moves;
 
-import io.zookit.node.MemberPipeline;
+import io.zookit.pipeline.MemberPipeline;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.wire.RelayNotice.Kind;

@@ -1,7 +1,7 @@
 package io.zookit.moves;
 
 import io.zookit.model.Id;
-import io.zookit.node.GatewayTrust;
+import io.zookit.pipeline.GatewayTrust;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.ClientConnection;

@@ -1,7 +1,7 @@
 package io.zookit.moves;
 
-import io.zookit.member.state.MoveLog;
-import io.zookit.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.MoveLog;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;

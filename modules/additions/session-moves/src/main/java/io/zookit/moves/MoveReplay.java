@@ -4,7 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.monitoring.metrics.Counter;
-import io.zookit.node.RelayParts;
+import io.zookit.pipeline.RelayParts;
 import io.zookit.operation.ReadContext;
 import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;

@@ -1,6 +1,6 @@
 package io.zookit.moves;
 
-import io.zookit.member.session.ConditionalMove;
+import io.zookit.pipeline.member.session.ConditionalMove;
 import io.zookit.model.Txn;
 import io.zookit.operation.Request;
 import io.zookit.operation.WatchReplay;

@@ -1,7 +1,7 @@
 package io.zookit.moves;
 
-import io.zookit.node.MemberPipeline;
-import io.zookit.node.Relays;
+import io.zookit.pipeline.MemberPipeline;
+import io.zookit.pipeline.Relays;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ServerContext;

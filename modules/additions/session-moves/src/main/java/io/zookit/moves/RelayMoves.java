@@ -1,10 +1,10 @@
 package io.zookit.moves;
 
-import io.zookit.member.state.MemberRole;
-import io.zookit.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.Txn;
-import io.zookit.node.MemberPipeline;
-import io.zookit.node.RelayParts;
+import io.zookit.pipeline.MemberPipeline;
+import io.zookit.pipeline.RelayParts;
 import io.zookit.operation.WatchReplay;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;

@@ -2,10 +2,10 @@ package io.zookit.moves;
 
 import io.zookit.model.Id;
 import io.zookit.monitoring.metrics.Counter;
-import io.zookit.node.GatewayTrust;
-import io.zookit.node.MemberPipeline;
-import io.zookit.node.RelayParts;
-import io.zookit.node.Relays;
+import io.zookit.pipeline.GatewayTrust;
+import io.zookit.pipeline.MemberPipeline;
+import io.zookit.pipeline.RelayParts;
+import io.zookit.pipeline.Relays;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.ConnectRequest;

@@ -1,11 +1,11 @@
 package io.zookit.moves;
 
-import io.zookit.member.state.MoveLog;
-import io.zookit.node.GatewayTrust;
-import io.zookit.node.MemberPipeline;
-import io.zookit.node.RelayParts;
-import io.zookit.node.Relays;
-import io.zookit.node.SessionMoves;
+import io.zookit.pipeline.member.state.MoveLog;
+import io.zookit.pipeline.GatewayTrust;
+import io.zookit.pipeline.MemberPipeline;
+import io.zookit.pipeline.RelayParts;
+import io.zookit.pipeline.Relays;
+import io.zookit.pipeline.SessionMoves;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 

@@ -11,7 +11,7 @@ import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Id;
 import io.zookit.monitoring.LimitViolations;
-import io.zookit.node.GatewayTrust;
+import io.zookit.pipeline.GatewayTrust;
 import io.zookit.operation.Limit;
 import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;

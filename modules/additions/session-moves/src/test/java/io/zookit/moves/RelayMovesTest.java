@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.member.peer.StatusAttributes;
-import io.zookit.member.state.MemberAttributes;
-import io.zookit.member.state.MoveRecords;
-import io.zookit.member.state.SessionMove;
+import io.zookit.pipeline.member.peer.StatusAttributes;
+import io.zookit.pipeline.member.state.MemberAttributes;
+import io.zookit.pipeline.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;

@@ -1,4 +1,4 @@
-/** The stages of the request processor chain, and the components that every server has. They are called by {@link io.zookit.node.RequestPipeline}. */
+/** The request processor chain, {@link io.zookit.pipeline.RequestPipeline}, and the wiring of one server, {@link io.zookit.pipeline.Node}. */
 @NullMarked
 package io.zookit.pipeline;
 

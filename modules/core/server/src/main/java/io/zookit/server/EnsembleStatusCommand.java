@@ -9,7 +9,7 @@ import io.zookit.health.SocketNetwork;
 import io.zookit.health.StatusCollector;
 import io.zookit.health.StatusQuery;
 import io.zookit.monitoring.Inspection;
-import io.zookit.node.Node;
+import io.zookit.pipeline.Node;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.wire.Endpoint;

@@ -6,7 +6,7 @@ import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
 import io.zookit.jobs.JobRunner;
-import io.zookit.node.Node;
+import io.zookit.pipeline.Node;
 import io.zookit.server.data.StorageFolders;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;

@@ -2,8 +2,8 @@ package io.zookit.server;
 
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
-import io.zookit.node.Node;
-import io.zookit.operator.HistoryJobs;
+import io.zookit.pipeline.Node;
+import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.snapshotting.RecoveryProgress;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;

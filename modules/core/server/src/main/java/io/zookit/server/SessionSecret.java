@@ -7,7 +7,7 @@ import io.zookit.config.keys.SecurityKey;
 import io.zookit.health.PasswordStatus;
 import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.StartException;
-import io.zookit.member.secret.StoredSecret;
+import io.zookit.pipeline.member.secret.StoredSecret;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.EnsembleSecret;
 import io.zookit.session.SecretCoordinator;

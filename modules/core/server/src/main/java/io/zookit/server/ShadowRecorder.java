@@ -1,7 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.jobs.JobRunner;
-import io.zookit.node.Node;
+import io.zookit.pipeline.Node;
 import io.zookit.server.data.ShadowRecord;
 import io.zookit.snapshotting.DigestComparison;
 import io.zookit.spi.ServerClock;

@@ -7,7 +7,7 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
-import io.zookit.node.Additions;
+import io.zookit.pipeline.Additions;
 import io.zookit.server.data.DataDirectory;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;

@@ -4,7 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
-import io.zookit.node.Additions;
+import io.zookit.pipeline.Additions;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 

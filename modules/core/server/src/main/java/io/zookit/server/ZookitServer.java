@@ -6,7 +6,7 @@ import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
 import io.zookit.monitoring.audit.AuditLog;
-import io.zookit.operator.ConfigReloader;
+import io.zookit.pipeline.operator.ConfigReloader;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;

@@ -58,7 +58,7 @@ class CodeRulesTest {
     @Test
     void thePackagesOfThePipelineModuleUseOnlyEarlierOnes() {
         List<String> order =
-                List.of("io.zookit.pipeline..", "io.zookit.member..", "io.zookit.operator..", "io.zookit.node..");
+                List.of("io.zookit.pipeline..", "io.zookit.pipeline.member..", "io.zookit.pipeline.operator..", "io.zookit.pipeline..");
         for (int i = 1; i < order.size(); i++) {
             noClasses()
                     .that()
@@ -139,7 +139,7 @@ class CodeRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(replica)
-                .or(named("io.zookit.node.MemberPipeline"))
+                .or(named("io.zookit.pipeline.MemberPipeline"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "com.lmax..",
@@ -217,9 +217,9 @@ class CodeRulesTest {
                 .areDeclaredInClassesThat()
                 .resideInAnyPackage(
                         "io.zookit.pipeline..",
-                        "io.zookit.member..",
-                        "io.zookit.operator..",
-                        "io.zookit.node..",
+                        "io.zookit.pipeline.member..",
+                        "io.zookit.pipeline.operator..",
+                        "io.zookit.pipeline..",
                         "io.zookit.moves..",
                         "io.zookit.diagnostics..")
                 .should()
@@ -371,7 +371,7 @@ class CodeRulesTest {
                 exported.addAll(part.descriptor().packages());
             }
             if (part.name().equals("pipeline")) {
-                exported.addAll(List.of("io.zookit.pipeline", "io.zookit.member"));
+                exported.addAll(List.of("io.zookit.pipeline", "io.zookit.pipeline.member"));
             }
             part.descriptor().exports().forEach(exports -> exported.add(exports.source()));
             part.descriptor().provides().forEach(provides -> providers.addAll(provides.providers()));

@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.member.state.SessionScope;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;

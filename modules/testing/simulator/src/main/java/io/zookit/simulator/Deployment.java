@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.member.state.EnsembleOptions;
-import io.zookit.member.state.SessionScope;
+import io.zookit.pipeline.member.state.EnsembleOptions;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.simulator.world.RandomStream;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.member.state.SessionScope;
+import io.zookit.pipeline.member.state.SessionScope;
 import java.util.Set;
 
 /**

@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.node.GatewayTrust;
-import io.zookit.node.NodeOptions;
+import io.zookit.pipeline.GatewayTrust;
+import io.zookit.pipeline.NodeOptions;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;

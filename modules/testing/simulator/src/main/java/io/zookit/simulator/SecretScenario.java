@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.member.secret.StoredSecret;
+import io.zookit.pipeline.member.secret.StoredSecret;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.session.EnsemblePasswords;

@@ -3,7 +3,7 @@ package io.zookit.simulator;
 import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
 import static io.zookit.simulator.ScriptedCluster.SYNC_LIMIT_MILLIS;
 
-import io.zookit.member.state.EnsembleOptions;
+import io.zookit.pipeline.member.state.EnsembleOptions;
 import io.zookit.simulator.ScriptedClient.Call;
 import io.zookit.simulator.ScriptedCluster.Builder;
 import io.zookit.wire.QuorumMessage;

@@ -2,7 +2,7 @@ package io.zookit.simulator;
 
 import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
 
-import io.zookit.member.state.SessionScope;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
 import io.zookit.simulator.ScriptedClient.Call;
 import io.zookit.simulator.ScriptedCluster.Builder;

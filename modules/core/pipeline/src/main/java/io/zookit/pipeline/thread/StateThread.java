@@ -30,7 +30,7 @@ public final class StateThread {
     }
 
     /**
-     * Sets the work of a cycle, which returns whether it has left some for the next. It is {@link io.zookit.node.RequestPipeline#runCycle}. Call before any thread starts.
+     * Sets the work of a cycle, which returns whether it has left some for the next. It is {@link io.zookit.pipeline.RequestPipeline#runCycle}. Call before any thread starts.
      */
     public void cycle(BooleanSupplier work) {
         cycle = work;

@@ -1,7 +1,7 @@
 package io.zookit.server.data;
 
 import io.zookit.config.Config;
-import io.zookit.operator.HistoryJobs;
+import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.storagehost.StorageOwnership;
 import io.zookit.storagehost.StorageSelection;
 import io.zookit.storagehost.StoredData;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.kernel.ClosingStack;
 import io.zookit.model.ReloadReport;
-import io.zookit.operator.ConfigReloader;
-import io.zookit.operator.HistoryJobs;
+import io.zookit.pipeline.operator.ConfigReloader;
+import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.wire.MemberQuery;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -154,7 +154,7 @@ public final class AcceptStage implements ConnectionHandler {
         return receiver;
     }
 
-    /** Runs a cycle of the {@link io.zookit.node.RequestPipeline} for the requests that this thread has decoded. */
+    /** Runs a cycle of the {@link io.zookit.pipeline.RequestPipeline} for the requests that this thread has decoded. */
     @Override
     public void batchEnded() {
         executor.runInline();

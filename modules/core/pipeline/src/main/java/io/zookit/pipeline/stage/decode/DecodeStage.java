@@ -366,7 +366,7 @@ public final class DecodeStage {
         return true;
     }
 
-    /** Publishes a request to {@link io.zookit.node.RequestPipeline#onEvent}. Returns false if the ring is full. */
+    /** Publishes a request to {@link io.zookit.pipeline.RequestPipeline#onEvent}. Returns false if the ring is full. */
     private boolean publish(ClientConnection connection, Request request) {
         long sequence;
         try {

@@ -23,7 +23,7 @@ public final class RequestScheduler {
     /** The number of simple requests after which the clock is read. After any other request it is always read. */
     private static final int CLOCK_INTERVAL = 16;
 
-    /** Starts what the scheduler selects. {@link io.zookit.node.RequestPipeline#startNext} implements it. */
+    /** Starts what the scheduler selects. {@link io.zookit.pipeline.RequestPipeline#startNext} implements it. */
     public interface Starter {
         /** Starts the oldest entry of a connection's queue. */
         void startNext(ClientConnection connection);

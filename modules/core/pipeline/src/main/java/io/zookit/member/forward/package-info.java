@@ -1,5 +1,0 @@
-/** Forwards requests to the leader, and matches the resulting transactions to them. */
-@NullMarked
-package io.zookit.member.forward;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What members report to one another: addresses, plugins, data limits, digests and messages. */
-@NullMarked
-package io.zookit.member.peer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Role transitions, read-only mode and state reloads. */
-@NullMarked
-package io.zookit.member.role;
-
-import org.jspecify.annotations.NullMarked;

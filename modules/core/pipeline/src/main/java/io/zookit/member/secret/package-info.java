@@ -1,5 +1,0 @@
-/** Distributes the session secret that an ensemble generates. {@link io.zookit.session.SecretCoordinator} describes the protocol. */
-@NullMarked
-package io.zookit.member.secret;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The role and the options of a member, and its means to exchange requests and attributes with the others. */
-@NullMarked
-package io.zookit.member.state;
-
-import org.jspecify.annotations.NullMarked;

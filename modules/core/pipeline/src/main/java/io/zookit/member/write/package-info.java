@@ -1,5 +1,0 @@
-/** The requests that learners send to the leader. */
-@NullMarked
-package io.zookit.member.write;
-
-import org.jspecify.annotations.NullMarked;

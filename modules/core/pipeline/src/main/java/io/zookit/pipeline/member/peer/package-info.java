@@ -1,0 +1,5 @@
+/** What members report to one another: addresses, plugins, data limits, digests and messages. */
+@NullMarked
+package io.zookit.pipeline.member.peer;
+
+import org.jspecify.annotations.NullMarked;
