@@ -1,6 +1,5 @@
 package io.zookit.backup;
 
-import io.zookit.export.SubtreeEntry;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.ZnodePath;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,11 @@ record PathMapping(String savedRoot, String targetRoot, String selectedRoot, boo
     }
 
     private String toTargetPath(String path) {
-        return SubtreeEntry.resolve(targetRoot, SubtreeEntry.relativize(savedRoot, path));
+        if (path.equals(savedRoot)) {
+            return targetRoot;
+        }
+        String below = savedRoot.equals(ZnodePath.ROOT) ? path : path.substring(savedRoot.length());
+        return targetRoot.equals(ZnodePath.ROOT) ? below : targetRoot + below;
     }
 
     /** Returns the target path of the restored subtree's root. */
