@@ -1,8 +1,8 @@
 /**
  * The request processor chain, from the connection of a client to its responses. The server process and the simulator both run it.
  *
- * <p>The package {@code pipeline} has the stages. {@code member} has the components of an ensemble member, {@code operator} has commands,
- * queries, jobs and reloads, and {@code node} wires and runs them. Each of the four uses only those before it.
+ * <p>The root package wires the components and runs them. Below it, {@code operator} has commands, queries, jobs and reloads, {@code member} has
+ * the components of an ensemble member, and the other packages have the stages. Each of these four groups uses only those after it.
  */
 @SuppressWarnings("module") // The modules that use the exports are compiled later.
 module io.zookit.pipeline {

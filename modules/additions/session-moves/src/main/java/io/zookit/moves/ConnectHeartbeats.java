@@ -2,7 +2,6 @@ package io.zookit.moves;
 
 import io.zookit.pipeline.MemberPipeline;
 import io.zookit.pipeline.state.ServerContext;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.wire.RelayNotice.Kind;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-final class ConnectHeartbeats implements TimedTask {
+final class ConnectHeartbeats {
     private static final int NONE = -1;
 
     private final ServerContext server;
@@ -37,7 +36,6 @@ final class ConnectHeartbeats implements TimedTask {
         nextMillis = Math.min(nextMillis, server.clock().monotonicMillis());
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextMillis) {
             return;
@@ -65,7 +63,6 @@ final class ConnectHeartbeats implements TimedTask {
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return nextMillis;
     }

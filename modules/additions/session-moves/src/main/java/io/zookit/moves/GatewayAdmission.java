@@ -1,9 +1,9 @@
 package io.zookit.moves;
 
 import io.zookit.model.Id;
-import io.zookit.pipeline.GatewayTrust;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.GatewayTrust;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.transport.PeerFacts;

@@ -1,11 +1,11 @@
 package io.zookit.moves;
 
-import io.zookit.pipeline.member.state.MoveLog;
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.pipeline.member.state.MoveLog;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.pipeline.state.TxnBytes;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;

@@ -1,10 +1,10 @@
 package io.zookit.moves;
 
-import io.zookit.pipeline.member.session.ConditionalMove;
 import io.zookit.model.Txn;
 import io.zookit.operation.Request;
 import io.zookit.operation.WatchReplay;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.member.session.ConditionalMove;
 import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.RelayConnect;

@@ -5,7 +5,6 @@ import io.zookit.pipeline.Relays;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ServerContext;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.wire.RelayNotice.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used only by the state thread, unless a method states otherwise.
  */
-final class RelayHeartbeats implements TimedTask {
+final class RelayHeartbeats {
     private static final String LEAVE_REASON = "the member is draining or stopping";
     static final int INTERVAL_MILLIS_MIN = 50;
     private static final int INTERVAL_MILLIS_MAX = 10_000;
@@ -93,7 +92,6 @@ final class RelayHeartbeats implements TimedTask {
         }
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextMillis) {
             return;
@@ -154,7 +152,6 @@ final class RelayHeartbeats implements TimedTask {
                 : 0;
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return nextMillis;
     }

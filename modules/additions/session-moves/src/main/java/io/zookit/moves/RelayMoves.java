@@ -1,12 +1,12 @@
 package io.zookit.moves;
 
-import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.Txn;
+import io.zookit.operation.WatchReplay;
 import io.zookit.pipeline.MemberPipeline;
 import io.zookit.pipeline.RelayParts;
-import io.zookit.operation.WatchReplay;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.session.PendingConnects.Connect;
 import io.zookit.pipeline.stage.reply.ReadExecutor;

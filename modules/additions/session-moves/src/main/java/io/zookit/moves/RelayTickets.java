@@ -3,7 +3,6 @@ package io.zookit.moves;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.RelayNotice;
 import java.util.Collection;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-final class RelayTickets implements TimedTask {
+final class RelayTickets {
     private static final int RENEWAL_MILLIS = IdentityTickets.LIFETIME_MILLIS / 6;
 
     /** A presented ticket is renewed early, so that it does not expire during a series of moves. */
@@ -59,7 +58,6 @@ final class RelayTickets implements TimedTask {
         renewalMillis = Math.min(renewalMillis, clock.monotonicMillis() + millis);
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < renewalMillis) {
             return;
@@ -81,7 +79,6 @@ final class RelayTickets implements TimedTask {
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return renewalMillis;
     }

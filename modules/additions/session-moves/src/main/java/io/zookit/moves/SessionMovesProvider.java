@@ -1,11 +1,11 @@
 package io.zookit.moves;
 
-import io.zookit.pipeline.member.state.MoveLog;
 import io.zookit.pipeline.GatewayTrust;
 import io.zookit.pipeline.MemberPipeline;
 import io.zookit.pipeline.RelayParts;
 import io.zookit.pipeline.Relays;
 import io.zookit.pipeline.SessionMoves;
+import io.zookit.pipeline.member.state.MoveLog;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeOptions;

@@ -11,9 +11,6 @@ import io.zookit.fixtures.RecordingConsensus;
 import io.zookit.fixtures.Requests;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.integrity.DataRepair;
-import io.zookit.pipeline.member.state.EnsembleOptions;
-import io.zookit.pipeline.member.state.MoveLog;
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.RuntimeInfo;
@@ -24,6 +21,9 @@ import io.zookit.pipeline.Relays;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.member.state.EnsembleOptions;
+import io.zookit.pipeline.member.state.MoveLog;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.setup.ReaperPolicy;
@@ -152,7 +152,7 @@ final class RelayFixture {
     /** Logs and applies a transaction of the leader at this learner. */
     void commitFromLeader(long sessionId, int cxid, Txn txn) {
         TxnHeader header = core.propose.nextHeader(sessionId, cxid);
-        member.log(header.zxid(), Requests.record(header, txn));
+        member.replica().log(header.zxid(), Requests.record(header, txn));
         core.tasks.drain();
         apply.applyUpTo(header.zxid());
     }

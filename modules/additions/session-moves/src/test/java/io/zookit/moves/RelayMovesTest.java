@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.peer.StatusAttributes;
-import io.zookit.pipeline.member.state.MemberAttributes;
-import io.zookit.pipeline.member.state.MoveRecords;
-import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
@@ -18,6 +14,10 @@ import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.WatchLimits;
 import io.zookit.pipeline.connection.PendingTxn;
+import io.zookit.pipeline.member.peer.StatusAttributes;
+import io.zookit.pipeline.member.state.MemberAttributes;
+import io.zookit.pipeline.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.spi.MemoryBudget;
@@ -219,7 +219,7 @@ class RelayMovesTest {
         fixture.core.replies.flush();
         assertEquals(List.of(), relay.transport().frames());
 
-        fixture.member.handle(new ReplicaEvent.ResponseReceived(LeaseMessages.response(List.of())));
+        fixture.member.replica().handle(new ReplicaEvent.ResponseReceived(LeaseMessages.response(List.of())));
         fixture.core.tasks.drain();
         fixture.core.replies.flush();
 

@@ -1,14 +1,14 @@
 package io.zookit.pipeline;
 
-import io.zookit.pipeline.member.session.SessionOwners;
-import io.zookit.pipeline.member.state.EnsembleOptions;
-import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.moves.SessionMovesProvider;
+import io.zookit.pipeline.member.session.SessionOwners;
+import io.zookit.pipeline.member.state.EnsembleOptions;
+import io.zookit.pipeline.member.state.MemberAttributes;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.pipeline.operator.OperatorParts;
-import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.stage.apply.ApplyStage;
@@ -43,29 +43,29 @@ public final class NodeInternals {
         Additions additions =
                 new Additions(Optional.of(new SessionMovesProvider()), Optional.empty(), Optional.empty());
         node = new Node(plugins, operators, additions, new NodeOptions(configured, ensemble, false, GatewayTrust.NONE));
-        parts = node.parts;
-        server = node.server;
-        tasks = node.tasks;
-        violations = node.violations;
-        memory = node.memory;
-        connects = node.connects;
-        propose = node.propose;
-        proposals = node.proposals;
-        replies = node.replies;
-        reads = node.reads;
+        parts = node.state.parts;
+        server = node.state.server;
+        tasks = node.state.tasks;
+        violations = node.limits.violations;
+        memory = node.limits.memory;
+        connects = node.intake.connects;
+        propose = node.writes.propose;
+        proposals = node.writes.proposals;
+        replies = node.output.replies;
+        reads = node.output.reads;
         member = node.member;
         relays = node.relays;
     }
 
     public SessionOwners owners() {
-        return node.member.owners;
+        return node.member.forwarding.owners;
     }
 
     public MemberAttributes attributes() {
-        return node.member.attributes;
+        return node.member.peers.attributes;
     }
 
     public ApplyStage apply() {
-        return node.member.apply;
+        return node.member.apply();
     }
 }

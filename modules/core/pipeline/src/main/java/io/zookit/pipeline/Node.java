@@ -1,217 +1,67 @@
 package io.zookit.pipeline;
 
-import com.lmax.disruptor.RingBuffer;
-import com.lmax.disruptor.YieldingWaitStrategy;
 import io.zookit.health.WaitMessage;
 import io.zookit.integrity.DataState;
 import io.zookit.jobs.RunningTask;
+import io.zookit.monitoring.Inspection;
+import io.zookit.monitoring.metrics.Summary;
+import io.zookit.operation.MemberChange;
+import io.zookit.operation.RequestLimits;
 import io.zookit.pipeline.member.peer.LowerDataLimit;
 import io.zookit.pipeline.member.peer.StatusAttributes;
 import io.zookit.pipeline.member.state.EnsembleOptions;
 import io.zookit.pipeline.member.state.MemberAttributes;
-import io.zookit.monitoring.FourLetterCommandRunner;
-import io.zookit.monitoring.Inspection;
-import io.zookit.monitoring.LimitViolations;
-import io.zookit.monitoring.Metrics;
-import io.zookit.monitoring.RuntimeInfo;
-import io.zookit.monitoring.audit.AuditedWrites;
-import io.zookit.monitoring.fourletter.FourLetterCommands;
-import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
-import io.zookit.monitoring.metrics.Summary;
-import io.zookit.operation.DataLimit;
-import io.zookit.operation.EventAccess;
-import io.zookit.operation.Extensions;
-import io.zookit.operation.MemberControl;
-import io.zookit.operation.Operations;
-import io.zookit.operation.RequestLimits;
+import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.operator.Administration;
-import io.zookit.pipeline.operator.Diagnostics;
 import io.zookit.pipeline.operator.EnsembleMemberFacts;
 import io.zookit.pipeline.operator.GrantReload;
-import io.zookit.pipeline.operator.MemberJob;
-import io.zookit.pipeline.operator.MemberJobs;
 import io.zookit.pipeline.operator.MemberQueries;
-import io.zookit.pipeline.operator.MemberStatusReport;
 import io.zookit.pipeline.operator.OperatorParts;
-import io.zookit.pipeline.operator.PipelineFacts;
 import io.zookit.pipeline.operator.PurgeJob;
-import io.zookit.pipeline.operator.QueryExecutor;
-import io.zookit.pipeline.operator.ReloadRequests;
-import io.zookit.pipeline.operator.SessionlessAuthenticator;
-import io.zookit.pipeline.operator.SnapshotRestorer;
-import io.zookit.pipeline.auth.AccessPlugins;
-import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.RequestEvent;
-import io.zookit.pipeline.connection.RunQueue;
-import io.zookit.pipeline.cycle.ClosedConnections;
-import io.zookit.pipeline.cycle.SlowClients;
-import io.zookit.pipeline.limits.ConnectRateLimiter;
-import io.zookit.pipeline.limits.Limits;
-import io.zookit.pipeline.limits.RateLimits;
-import io.zookit.pipeline.limits.RateReport;
-import io.zookit.pipeline.limits.TokenBucket;
-import io.zookit.pipeline.memory.HeapSettings;
-import io.zookit.pipeline.memory.MemoryAccount;
-import io.zookit.pipeline.memory.monitor.HeapMonitor;
-import io.zookit.pipeline.memory.monitor.MemoryShedder;
-import io.zookit.pipeline.memory.monitor.PoolDemand;
-import io.zookit.pipeline.memory.monitor.StoredDemand;
-import io.zookit.pipeline.session.ConnectResponder;
-import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.SessionRecovery;
-import io.zookit.pipeline.snapshot.SnapshotOptions;
-import io.zookit.pipeline.snapshot.SnapshotStatistics;
-import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.snapshot.StateLoader;
-import io.zookit.pipeline.stage.accept.AcceptStage;
 import io.zookit.pipeline.stage.accept.ClientPort;
-import io.zookit.pipeline.stage.accept.HandshakeTimeouts;
-import io.zookit.pipeline.stage.apply.ApplyStage;
-import io.zookit.pipeline.stage.apply.DigestLog;
-import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
-import io.zookit.pipeline.stage.commit.CommitStage;
-import io.zookit.pipeline.stage.decode.DecodeStage;
-import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
-import io.zookit.pipeline.stage.log.LogEvent;
-import io.zookit.pipeline.stage.log.LogGrowthCounter;
-import io.zookit.pipeline.stage.log.LogQueue;
-import io.zookit.pipeline.stage.log.LogStage;
-import io.zookit.pipeline.stage.log.LogWaitStrategy;
-import io.zookit.pipeline.stage.log.RecordRing;
-import io.zookit.pipeline.stage.prepare.AdmissionControl;
-import io.zookit.pipeline.stage.prepare.ConnectHandler;
-import io.zookit.pipeline.stage.prepare.PrepareStage;
-import io.zookit.pipeline.stage.prepare.StartConditions;
-import io.zookit.pipeline.stage.prepare.WriteAuthorization;
-import io.zookit.pipeline.stage.propose.ContainerReaper;
-import io.zookit.pipeline.stage.propose.OutstandingProposals;
-import io.zookit.pipeline.stage.propose.ProposeStage;
-import io.zookit.pipeline.stage.reply.ReadExecutor;
-import io.zookit.pipeline.stage.reply.ReplyStage;
-import io.zookit.pipeline.stage.reply.ResponseRecorder;
-import io.zookit.pipeline.stage.reply.ResponseSequencer;
-import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnHistory;
-import io.zookit.pipeline.thread.BackgroundTasks;
-import io.zookit.pipeline.thread.CycleClock;
 import io.zookit.pipeline.thread.CycleTimer;
-import io.zookit.pipeline.thread.StateExecutor;
-import io.zookit.pipeline.thread.StateTaskQueue;
-import io.zookit.pipeline.thread.StateThread;
 import io.zookit.snapshotting.DigestComparison;
 import io.zookit.snapshotting.Recovery;
-import io.zookit.snapshotting.SnapshotPolicy;
-import io.zookit.spi.consensus.EnsembleFacts;
-import io.zookit.spi.consensus.MembershipAnswer;
-import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.wire.MemberQuery.Kind;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Wires one server, for both a server process and the simulator. The constructor builds each component after those that it calls, and
+ * Wires one server, for both a server process and the simulator. Each group of components is built from the earlier ones, and
  * {@link RequestPipeline} runs them. The two variants, {@link StandalonePipeline} and {@link MemberPipeline}, add what only they need.
  *
- * <p>Only this package sees the components. Every other class receives those that it needs. The public methods are thread-safe.
+ * <p>Only this package sees the groups. Every other class receives the components that it needs. The public methods are thread-safe.
  */
 public final class Node implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-
-    final PipelineParts parts;
-
-    /** The options at startup. */
-    final PipelineOptions options;
-
-    final ServerContext server;
-    final AccessPlugins access;
-
-    // Scheduling.
-    final StateThread stateThread;
-    final StateExecutor executor;
-    final StateTaskQueue tasks;
-    final CycleTimer timer;
-    final CycleClock cycleClock = new CycleClock();
-    final RunQueue runQueue = new RunQueue();
-
-    /** Runs small writes to the storage, which must not block the state thread. */
-    final BackgroundTasks bookkeeping;
-
-    // Limits.
-    final LimitViolations violations;
-    final DataLimit dataLimit;
-    final MemoryAccount memory;
-    final HeapMonitor heap;
-    final PoolDemand poolDemand;
-    final MemoryShedder shedder;
-    final DiskSpaceMonitor diskSpace;
-    final ConnectRateLimiter connectRate;
-
-    // From the client.
-    final ClientPort port;
-    final AcceptStage accept;
-    final DecodeStage decode;
-    final AuthenticateStage authenticate;
-    final RingBuffer<RequestEvent> requestRing;
-    final StartConditions conditions;
-    final ConnectHandler connects;
-    final AdmissionControl admission;
-    final WriteAuthorization authorization;
-
-    // To the log.
-    final PrepareStage prepare;
-    final ProposeStage propose;
-    final OutstandingProposals proposals;
-    final RingBuffer<LogEvent> logRing;
-    final LogQueue logQueue;
-    final LogStage log;
-    final CommitStage commit;
-    final ContainerReaper reaper;
-    final Snapshots snapshots;
-
-    // To the client.
-    final ReplyStage replies;
-    final ReadExecutor reads;
-    final ResponseSequencer responses;
-    final HandshakeTimeouts handshakes;
-    final SlowClients slowClients;
-    final ClosedConnections closed;
-
-    // The variant, and the chain.
+    final StateComponents state;
+    final SnapshotComponents storage;
+    final LimitComponents limits;
+    final OutputComponents output;
+    final WriteComponents writes;
     final Replication replication;
     final @Nullable MemberPipeline member;
     final Relays relays;
+    final IntakeComponents intake;
     final RequestPipeline pipeline;
-
-    // For operators.
-    final FourLetterCommandRunner commandRunner;
-    final MemberQueries queries;
-    final MemberJobs jobs;
-    private final Inspection inspection;
-    private final Administration administration;
-    private final PurgeJob purge;
-    private final ReloadRequests reloads;
-    private final DigestLog digests;
+    private final OperatorComponents operators;
+    private final ClientPort port;
+    private final CycleTimer timer;
+    private final LogThread logThread;
     private final String recoveryText;
     private final Summary pauseMillis;
 
@@ -220,349 +70,87 @@ public final class Node implements AutoCloseable {
      *
      * @throws io.zookit.spi.storage.StorageException if the state cannot be recovered
      */
-    public Node(PipelineParts parts, OperatorParts operators, Additions additions, NodeOptions configured) {
-        this.parts = parts;
-        options = configured.pipeline();
+    public Node(PipelineParts parts, OperatorParts operatorParts, Additions additions, NodeOptions configured) {
+        PipelineOptions options = configured.pipeline();
         EnsembleOptions ensemble = configured.ensemble();
-        Limits limits = options.limits();
-        RuntimeInfo runtime = options.runtime();
-
-        // The state.
         SessionMoves.Provider relaySupport = additions.sessionMoves().orElse(SessionMoves.Provider.OMITTED);
         SessionMoves moves = ensemble == null ? SessionMoves.NONE : relaySupport.forMember();
         StateLoader loader = new StateLoader(parts, options, ensemble == null ? TxnHistory.NONE : moves.log());
         Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(loader::load);
         recoveryText = recovered.text();
-        server = loader.context(recovered, ensemble == null ? new ServerRole() : MemberPipeline.createRole());
-        ReplicaState state = server.state();
+        ServerContext server =
+                loader.context(recovered, ensemble == null ? new ServerRole() : MemberPipeline.createRole());
         pauseMillis = server.metrics().summary("jvm_pause_time_ms");
-        access = new AccessPlugins(parts, options.skipAcl());
-        Diagnostics diagnostics = additions
-                .diagnostics()
-                .map(provider -> provider.create(server, access.users(), runtime.serverId()))
-                .orElse(Diagnostics.OMITTED);
 
-        // The state thread.
-        stateThread = new StateThread(parts.transport(), parts.workers(), this::failed);
-        executor = stateThread.executor();
-        tasks = stateThread.tasks();
-        bookkeeping = new BackgroundTasks(parts.workers(), "bookkeeping");
-
-        // The limits.
-        violations = new LimitViolations(parts.clock());
-        dataLimit = new DataLimit(violations);
-        dataLimit.error(limits.capacityError());
-        memory = new MemoryAccount(options.memory());
-        LogGrowthCounter growth = new LogGrowthCounter(recovered.replayed(), recovered.replayedBytes());
-        diskSpace = new DiskSpaceMonitor(parts.storage(), growth, limits.freeSpace(), state::snapshotBytes);
-        connectRate = new ConnectRateLimiter(new TokenBucket(limits.connections(), parts.random()), violations);
-
-        // LOG, and the snapshots.
-        int logSlotsMin = ensemble == null ? 1 : ensemble.logSlotsMin();
-        LogWaitStrategy logWait = new LogWaitStrategy();
-        // There is one producer at a time, but not always the same thread, so the ring is for many producers.
-        logRing = RingBuffer.createMultiProducer(LogEvent::new, Math.max(options.logRingSize(), logSlotsMin), logWait);
-        // Records that are sent to other servers outlive their append, so each needs its own array.
-        RecordRing records = new RecordRing(server.role().isStandalone() ? RecordRing.BYTES : 0);
-        logQueue = new LogQueue(logRing, logWait, records, parts.workers()::pause);
-        log = new LogStage(
-                parts.storage().log(),
-                parts.consensus(),
-                server.clock(),
-                server.statistics().logStalls(),
-                server.metrics(),
-                records);
-        long snapshotZxid = recovered.snapshotZxid();
-        // The time of the file may have been renewed.
-        SnapshotAt loaded = new SnapshotAt(
-                snapshotZxid,
-                Math.min(parts.storage().snapshots().completedMillis(snapshotZxid), recovered.firstReplayedMillis()));
-        SnapshotPolicy policy = ensemble == null && parts.repair().holdsMemberData()
-                ? options.snapshots().forMemberDataRunningStandalone()
-                : options.snapshots();
-        snapshots = new Snapshots(
-                server,
-                diskSpace,
-                parts.storage(),
-                growth,
-                new Snapshots.Hooks(
-                        log::requestRoll,
-                        log::zxidBeforeRoll,
-                        parts.repair()::releaseLog,
-                        log::syncedZxid,
-                        executor::schedule,
-                        this::snapshotTaken),
-                new SnapshotStatistics(server, loaded),
-                parts.workers(),
-                parts.random(),
-                new SnapshotOptions(policy, options.retention(), options.digest()));
-        snapshots.recoveredBlocks(recovered.fromBlocks());
-        heap = new HeapMonitor(limits.sizes().heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
-        RequestLimits requestLimits = limits.requests(heap::watchBytesMax, violations);
-
-        // REPLY.
-        replies = new ReplyStage(
-                server.statistics(),
-                memory,
-                violations,
-                limits.requiredSchemes().contains(AuthenticateStage.SASL));
-        AuditedWrites audit = new AuditedWrites(parts.audit(), access.control());
-        ResponseRecorder recorder = new ResponseRecorder(server, cycleClock, diagnostics);
-        reads = new ReadExecutor(server, access.control(), replies, recorder, memory, requestLimits);
-        responses = new ResponseSequencer(state, reads, replies, recorder, memory, runQueue, audit);
-
-        // PREPARE, PROPOSE and COMMIT.
-        int credits = options.logRingSize() - LogQueue.SPARE_SLOTS;
-        proposals = new OutstandingProposals(server, memory, credits, growth, recovered.lastZxid());
-        propose = new ProposeStage(server, parts.consensus(), proposals, options.digest(), records);
-        prepare = new PrepareStage(
+        int logSlots = Math.max(options.logRingSize(), ensemble == null ? 1 : ensemble.logSlotsMin());
+        LogComponents log = new LogComponents(parts, server, logSlots);
+        state = new StateComponents(parts, options, server, additions, log.queue);
+        storage = new SnapshotComponents(
                 state,
-                propose,
-                access.control(),
-                requestLimits,
-                dataLimit,
-                options.extendedTypes(),
-                options.frameBytesMax(),
-                this::changeMembers);
-
-        reaper = new ContainerReaper(server, proposals, propose, options.reaperPolicy());
-        commit = new CommitStage(executor::schedule, recovered.lastZxid());
-        digests = new DigestLog(options.digest());
-
-        // The request ring, and AUTHENTICATE.
+                log.stage,
+                recovered,
+                ensemble == null ? () -> {} : MemberPipeline.snapshotListener(parts.consensus()));
+        limits = new LimitComponents(state, storage);
+        output = new OutputComponents(state, limits);
+        MemberChange membership = ensemble == null
+                ? StandalonePipeline.memberChange(configured.reconfigEnabled())
+                : MemberPipeline.memberChange(parts.consensus());
+        writes = new WriteComponents(
+                state, log.records, storage.growth, limits, output, recovered.lastZxid(), membership);
         port = new ClientPort(parts.transport(), parts.workers());
-        // The default wait strategy would acquire a monitor for each request.
-        requestRing = RingBuffer.createMultiProducer(
-                RequestEvent::new, options.requestRingSize(), new YieldingWaitStrategy());
-        authenticate = new AuthenticateStage(
-                requestRing,
-                executor,
-                access.schemes(),
-                access.grants(),
-                parts.clock(),
-                options.authTimeoutMillis(),
-                parts.threads().apply("auth"));
-        List.of(violations, memory, heap, diskSpace, connectRate, authenticate).forEach(server.metrics()::register);
 
-        // The variant.
-        RelayParts relayParts =
-                new RelayParts(server, replies, reads, memory, audit, access, parts.passwords(), violations);
+        RelayParts relayParts = new RelayParts(
+                server,
+                output.replies,
+                output.reads,
+                limits.memory,
+                output.audit,
+                state.access,
+                parts.passwords(),
+                limits.violations);
         if (ensemble == null) {
             member = null;
-            replication = new StandalonePipeline(this, recovered, configured.reconfigEnabled());
+            replication = new StandalonePipeline(state, log, limits.data, output, writes, recovered.mismatchZxid());
             relays = relaySupport.forStandalone(relayParts, configured.gateways());
         } else {
-            member = new MemberPipeline(this, ensemble, loader, recovered, moves.log());
+            member = new MemberPipeline(
+                    ensemble,
+                    state,
+                    log,
+                    storage.snapshots,
+                    limits,
+                    output,
+                    writes,
+                    port,
+                    loader,
+                    recovered,
+                    moves.log());
             replication = member;
             relays = moves.createRelays(relayParts, member, configured.gateways());
         }
 
-        // The commands, queries, jobs and reloads of operators.
-        AtomicInteger openConnections = new AtomicInteger();
-        EnsembleMemberFacts memberFacts = member == null ? null : member.facts;
-        PipelineFacts facts = new PipelineFacts(
-                server,
-                parts,
-                options,
-                operators.version(),
-                memberFacts,
-                diagnostics,
-                access.control(),
-                new Metrics(server.statistics(), server.metrics()),
-                new MemberStatusReport(
-                        options,
-                        parts.repair(),
-                        diskSpace,
-                        heap,
-                        access.control(),
-                        additions.sessionMoves().isPresent()),
-                proposals,
-                digests,
-                snapshots.statistics(),
-                openConnections::get,
-                new PipelineFacts.Startup(
-                        parts.clock().monotonicMillis(), parts.clock().wallMillis()));
-        server.metrics().register(facts);
-        Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
-                member == null ? callback -> callback.accept(null) : member.consensus::facts;
-        FourLetterCommands commands = new FourLetterCommands(operators.isEnabled());
-        commandRunner = new FourLetterCommandRunner(
-                facts,
-                runtime,
-                ensembleFacts,
-                executor::schedule,
-                parts.clock(),
-                parts.threads().apply("words"));
-        inspection = new Inspection(
-                facts,
-                facts.metrics(),
-                runtime,
-                commands.traces(),
-                query -> ensembleFacts.accept(status -> tasks.addAndSchedule(() -> query.accept(status))),
-                member == null ? (reset, callback) -> callback.accept(List.of()) : member.consensus::observers,
-                port::bound,
-                port::secure);
-        SessionlessAuthenticator authenticator = new SessionlessAuthenticator(
-                access.schemes(),
-                access.grants(),
-                options.authTimeoutMillis(),
-                access.log(),
-                parts.threads().apply("auth"));
-        SnapshotRestorer restorer =
-                new SnapshotRestorer(inspection, facts, proposals, propose, heap, memory, diskSpace);
-        administration = new Administration(
-                inspection, facts, access.control(), authenticator, snapshots, restorer, diskSpace, memory);
-        IntConsumer retain = count -> {
-            snapshots.purge(count);
-            operators.history().deleteOutdatedIndexes();
-        };
-        purge = new PurgeJob(retain, parts.storage(), () -> administration.takeSnapshotToReclaim(true));
-        MemberJob settings =
-                (query, output) -> output.write(runtime.currentConfiguration().getBytes(StandardCharsets.UTF_8));
-        Map<Kind, MemberJob> kinds = Map.of(
-                Kind.HISTORY, operators.history(), Kind.PURGE, purge, Kind.RECLAIM, purge, Kind.SETTINGS, settings);
-        jobs = new MemberJobs(kinds, parts.clock(), parts.threads().apply("job"));
-        queries = new MemberQueries(
-                parts.clock(),
-                runtime.serverId(),
-                new QueryExecutor(facts, replication.sessions(), jobs)::execute,
-                member == null ? null : member.mailbox,
-                tasks,
-                audit);
-        reloads = new ReloadRequests(operators.reloader(), parts.threads().apply("reload"), parts.random());
-        MemberControl control = memberFacts == null ? MemberControl.NONE : memberFacts.controller();
-        Operations operations = new Operations(control, reloads, queries, replication.extensions());
-
-        // DECODE, ACCEPT, and the checks before a request starts.
-        replication.dataBudget().own(limits.sizes().heap());
-        decode = new DecodeStage(
-                requestRing,
-                operations,
-                commands,
-                relays,
-                replication.largeWrites(),
-                authenticate,
-                server.role(),
-                server.clock(),
-                options.frameBytesMax(),
-                memory,
-                violations);
-        accept = new AcceptStage(
-                server, decode, replies, executor, access, relays, openConnections, options, memory, violations);
-        RateLimits rates = new RateLimits(limits.rates(), access.users(), new RateReport(violations));
-        admission = new AdmissionControl(limits, diskSpace, !server.role().isStandalone(), violations, rates, replies);
-        authorization = new WriteAuthorization(access.control(), violations, audit);
-        conditions = new StartConditions(
-                runQueue,
-                proposals,
-                replication.sessions().tracker(),
-                reads,
-                replies,
-                memory,
-                server.clock(),
-                violations,
-                replication);
-
-        // The other duties of a cycle.
-        handshakes = new HandshakeTimeouts(
-                accept.accepted(), options.handshakeTimeoutMillis(), commandRunner::isResponding, server.metrics());
-        closed = new ClosedConnections(
-                server,
-                accept,
-                handshakes,
-                runQueue,
-                conditions,
+        EnsembleMemberFacts facts = member == null ? null : member.newFacts(state, relays);
+        boolean movesSessions = additions.sessionMoves().isPresent();
+        operators = new OperatorComponents(
+                state,
+                storage,
+                limits,
+                output.audit,
+                writes,
                 replication.sessions(),
-                replies.unread(),
-                memory,
-                responses,
-                replication,
-                diagnostics);
-        connects = new ConnectHandler(server, replication.sessions(), replies, connectRate, dataLimit, options);
-        slowClients = new SlowClients(
-                replies.unread(),
-                decode.paused(),
-                runQueue,
-                conditions,
-                replication.sessions().tracker(),
-                violations);
-        StoredDemand stored = new StoredDemand(parts.storage().values(), bookkeeping::add);
-        poolDemand = new PoolDemand(server, memory, stored, options.sessionTimeoutMillisMax(), bytes -> {
-            heap.demand(bytes);
-            replication.dataBudget().demand(bytes);
-        });
-        shedder = new MemoryShedder(
-                memory,
-                server.connections(),
-                server.state().watches(),
-                replies.unread(),
-                heap::usedBytes,
-                options.runtime()::nearlyFullHeapBytes,
-                violations);
-        timer = new CycleTimer(server.clock(), executor::schedule, parts.workers());
-        pipeline = new RequestPipeline(this);
+                port,
+                facts,
+                operatorParts,
+                movesSessions);
+        replication.dataBudget().own(options.limits().sizes().heap());
+        intake = new IntakeComponents(
+                state, storage.diskSpace, limits, output, writes.proposals, replication, relays, operators);
+        CycleDuties duties = new CycleDuties(state, storage, limits, output, replication, relays, operators, intake);
+        timer = duties.timer;
+        pipeline = new RequestPipeline(state, intake, writes, replication, log.queue, output, duties);
+        logThread = new LogThread(parts.workers(), log.ring, log.stage, state.thread);
+        state.thread.cycle(pipeline::runCycle);
     }
-
-    // ---- the components that a variant completes
-
-    /** Creates the tracker of session timeouts. */
-    SessionTracker newTracker(SessionTracker.ActivityListener activity) {
-        return new SessionTracker(server, parts.expiry(), activity, proposals, propose, replies);
-    }
-
-    /** Creates the writer of connect responses. */
-    ConnectResponder newResponder(SessionTracker tracker) {
-        return new ConnectResponder(server, parts.passwords(), tracker, proposals, responses, replies);
-    }
-
-    /** Creates the APPLY stage. */
-    ApplyStage newApplyStage(ApplyStage.Listener listener) {
-        EventAccess events = new EventAccess(access.control(), violations);
-        return new ApplyStage(server, proposals, responses, listener, events, digests, parts.audit());
-    }
-
-    /**
-     * Registers the operations of the extension plugins.
-     *
-     * @param announced whether clients may discover them
-     */
-    Extensions newExtensions(BooleanSupplier announced) {
-        AtomicBoolean failedBefore = new AtomicBoolean();
-        return new Extensions(parts.extensions(), options.frameBytesMax(), announced, (name, failure) -> {
-            if (failedBefore.getAndSet(true)) {
-                LOG.debug("Protocol extension {} failed", name, failure);
-            } else {
-                LOG.warn(
-                        "Protocol extension {} failed; rejecting the request. Further failures are logged at DEBUG level",
-                        name,
-                        failure);
-            }
-        });
-    }
-
-    // ---- the calls of components that are built before their receivers
-
-    private MembershipAnswer changeMembers(MembershipRequest request, long zxid) {
-        return replication.changeMembers(request, zxid);
-    }
-
-    private void snapshotTaken() {
-        replication.snapshotTaken();
-    }
-
-    /** Closes a connection, so that its client continues at another member. */
-    void dismiss(ClientConnection connection) {
-        if (!relays.dismiss(connection)) {
-            replies.disconnect(connection);
-        }
-    }
-
-    private void failed(String where, Throwable cause) {
-        logQueue.end();
-        parts.fatal().stop(where, cause);
-    }
-
-    // ---- the lifecycle, and what the server process calls
 
     /**
      * Starts the threads and the consensus, then accepts clients.
@@ -570,18 +158,18 @@ public final class Node implements AutoCloseable {
      * @throws io.zookit.spi.transport.TransportException if an address cannot be bound
      */
     public void start(ClientAddresses addresses) {
-        pipeline.logThread.start();
-        diskSpace.start(
-                parts.workers(),
-                executor::schedule,
-                failure -> stateThread.fail("the check of the free disk space", failure));
-        snapshots.start();
+        logThread.start();
+        storage.diskSpace.start(
+                state.parts.workers(),
+                state.executor::schedule,
+                failure -> state.thread.fail("the check of the free disk space", failure));
+        storage.snapshots.start();
         timer.start();
-        parts.consensus().start(replication, commit.committedZxid());
-        port.start(addresses, accept);
+        state.parts.consensus().start(replication.replica(), writes.commit.committedZxid());
+        port.start(addresses, intake.accept);
         if (member != null) {
-            MemberAttributes attributes = member.attributes;
-            tasks.addAndSchedule(() -> {
+            MemberAttributes attributes = member.peers.attributes;
+            state.tasks.addAndSchedule(() -> {
                 InetSocketAddress secure = port.secure().orElse(null);
                 InetSocketAddress plain = port.bound().equals(secure) ? null : port.bound();
                 StatusAttributes.publish(
@@ -597,30 +185,30 @@ public final class Node implements AutoCloseable {
 
     /** Returns the queries of monitoring systems. */
     public Inspection inspection() {
-        return inspection;
+        return operators.inspection;
     }
 
-    /** Returns the operations that take and restore snapshots. */
+    /** Returns the operations that take and restore storage.snapshots. */
     public Administration administration() {
-        return administration;
+        return operators.administration;
     }
 
     public MemberQueries queries() {
-        return queries;
+        return operators.queries;
     }
 
     public PurgeJob purge() {
-        return purge;
+        return operators.purge;
     }
 
     /** Returns a view of the server's state, for a simulation that runs the node step by step. */
     public StateView view() {
-        return new StateView(this);
+        return new StateView(state.server.state(), limits.memory, member);
     }
 
     /** Returns the server's current role, as clients see it. */
     public Role role() {
-        return server.role().now();
+        return state.server.role().now();
     }
 
     public boolean isStandalone() {
@@ -629,12 +217,12 @@ public final class Node implements AutoCloseable {
 
     /** Returns why damaged or diverged data has not been repaired yet. */
     public String repairObstacle() {
-        return WaitMessage.of(parts.repair().obstacle());
+        return WaitMessage.of(state.parts.repair().obstacle());
     }
 
     /** Returns whether the server can trust its data. */
     public DataState dataState() {
-        return parts.repair().state().whileServing(role() != Role.LOOKING);
+        return state.parts.repair().state().whileServing(role() != Role.LOOKING);
     }
 
     /**
@@ -652,9 +240,9 @@ public final class Node implements AutoCloseable {
 
     /** Returns the number of changes of the role, the membership and the set of connected sessions. */
     public long changeCount() {
-        return server.role().term()
-                + (member == null ? 0 : member.configNode.changeCount())
-                + server.statistics().connectionChangeCount();
+        return state.server.role().term()
+                + (member == null ? 0 : member.peers.configNode.changeCount())
+                + state.server.statistics().connectionChangeCount();
     }
 
     /** Adds a value to the metric {@code jvm_pause_time_ms}. Only one thread may call this method. */
@@ -664,8 +252,8 @@ public final class Node implements AutoCloseable {
 
     /** Returns the running tasks of the threads that serve clients, excluding workers. */
     public List<RunningTask> runningTasks() {
-        List<RunningTask> running = new ArrayList<>(accept.runningPluginCalls());
-        executor.runningTask().ifPresent(running::add);
+        List<RunningTask> running = new ArrayList<>(intake.accept.runningPluginCalls());
+        state.executor.runningTask().ifPresent(running::add);
         return running;
     }
 
@@ -675,9 +263,9 @@ public final class Node implements AutoCloseable {
      * @throws ServerBusyException if the state thread does not respond in time
      */
     public Optional<DigestComparison.Totals> digestTotals() {
-        return inspection.callOnStateThread(() -> member == null || role() == Role.LOOKING
+        return operators.inspection.callOnStateThread(() -> member == null || role() == Role.LOOKING
                 ? Optional.empty()
-                : Optional.of(member.digests.comparison().totals()));
+                : Optional.of(member.roles.digests.comparison().totals()));
     }
 
     /**
@@ -687,8 +275,8 @@ public final class Node implements AutoCloseable {
      */
     public Optional<LowerDataLimit> lowerDataLimit(NodeOptions changed) {
         HeapSettings settings = changed.pipeline().limits().sizes().heap();
-        return inspection.callOnStateThread(
-                () -> member == null ? Optional.empty() : member.voters.lowerLimit(settings));
+        return operators.inspection.callOnStateThread(
+                () -> member == null ? Optional.empty() : member.peers.voters.lowerLimit(settings));
     }
 
     /**
@@ -698,14 +286,15 @@ public final class Node implements AutoCloseable {
      * @throws ServerBusyException if the state thread does not respond in time; nothing is changed
      */
     public void reload(NodeOptions changed, Runnable replaceGrants, long requesterId) {
-        diskSpace.prepare(changed.pipeline().limits().freeSpace());
+        storage.diskSpace.prepare(changed.pipeline().limits().freeSpace());
         AtomicBoolean decided = new AtomicBoolean();
         try {
-            inspection.callOnStateThread(() -> {
+            operators.inspection.callOnStateThread(() -> {
                 if (decided.compareAndSet(false, true)) {
                     replaceLimits(changed.pipeline());
                     relays.reload(changed.gateways());
-                    new GrantReload(access.grants(), server.connections(), replies).apply(replaceGrants, requesterId);
+                    new GrantReload(state.access.grants(), state.server.connections(), output.replies)
+                            .apply(replaceGrants, requesterId);
                 }
                 return true;
             });
@@ -718,26 +307,22 @@ public final class Node implements AutoCloseable {
     }
 
     void replaceLimits(PipelineOptions changed) {
-        accept.reload(changed);
-        Limits limits = changed.limits();
-        memory.limits(changed.memory());
-        dataLimit.error(limits.capacityError());
-        heap.heap(limits.sizes().heap());
-        connectRate.rate(limits.connections());
-        RequestLimits requestLimits = limits.requests(heap::watchBytesMax, violations);
-        reads.limits(requestLimits);
-        prepare.limits(requestLimits);
-        replication.dataBudget().own(limits.sizes().heap());
-        admission.reload(limits);
+        intake.accept.reload(changed);
+        limits.reload(changed);
+        RequestLimits requestLimits = limits.requests(changed.limits());
+        output.reads.limits(requestLimits);
+        writes.prepare.limits(requestLimits);
+        replication.dataBudget().own(changed.limits().sizes().heap());
+        intake.admission.reload(changed.limits());
     }
 
     /** Makes gateways and other relays move their sessions to other members, and waits briefly until they have left. */
     public void dismissRelays() {
-        if (stateThread.isStopped() || member == null || relays.count() == 0) {
+        if (state.thread.isStopped() || member == null || relays.count() == 0) {
             return;
         }
         CountDownLatch left = new CountDownLatch(1);
-        tasks.addAndSchedule(() -> {
+        state.tasks.addAndSchedule(() -> {
             member.role.draining(true);
             relays.dismissAll(left::countDown);
         });
@@ -754,26 +339,23 @@ public final class Node implements AutoCloseable {
      * Idempotent.
      */
     public void leaveEnsemble() {
-        parts.consensus().close();
+        state.parts.consensus().close();
     }
 
     /** Stops all components. Unacknowledged writes may be lost. The transport must already be closed. Idempotent. */
     @Override
     public void close() {
-        // The operators' threads stop last, even after a failure, and in the reverse of this order.
-        try (jobs;
-                commandRunner;
-                reloads;
-                administration) {
-            stateThread.stop();
+        // The operators' threads stop last, even after a failure.
+        try (operators) {
+            state.thread.stop();
             port.close();
             timer.close();
-            authenticate.close();
-            parts.consensus().close();
-            pipeline.logThread.close();
-            snapshots.close();
-            diskSpace.close();
-            bookkeeping.close();
+            intake.authenticate.close();
+            state.parts.consensus().close();
+            logThread.close();
+            storage.snapshots.close();
+            storage.diskSpace.close();
+            state.bookkeeping.close();
         }
     }
 }

@@ -9,28 +9,22 @@ import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import io.zookit.pipeline.stage.prepare.WriteRoute;
-import io.zookit.spi.consensus.MembershipAnswer;
-import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
 
 /**
- * The part of the {@link RequestPipeline} that depends on where transactions are ordered and committed. It also receives the calls of the
- * consensus, as its {@link Replica}. The methods declared here are called on the state thread, unless they state otherwise.
+ * The part of the {@link RequestPipeline} that depends on where transactions are ordered and committed. Used only by the state thread.
  */
-sealed interface Replication extends WriteRoute, Replica permits StandalonePipeline, MemberPipeline {
+sealed interface Replication extends WriteRoute permits StandalonePipeline, MemberPipeline {
     /** Starts a write, for which a proposal credit is available. Its response follows when its transaction has been applied here. */
     void write(ClientConnection connection, WriteRequest<?> request);
 
     /** Starts a sync. Its response follows when all earlier writes have been applied here. */
     void sync(ClientConnection connection, Request request);
 
-    /** Decides a request to change the membership. */
-    MembershipAnswer changeMembers(MembershipRequest request, long zxid);
-
-    /** Called on any thread when a snapshot is complete. */
-    default void snapshotTaken() {}
-
     // ---- the components that differ
+
+    /** Returns the receiver of the calls of the consensus. */
+    Replica replica();
 
     ApplyStage apply();
 

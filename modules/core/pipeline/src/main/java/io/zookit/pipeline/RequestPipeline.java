@@ -1,7 +1,6 @@
 package io.zookit.pipeline;
 
 import com.lmax.disruptor.EventPoller;
-import com.lmax.disruptor.ExceptionHandler;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.auth.AuthInfo;
@@ -10,6 +9,7 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RequestEvent;
 import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.connection.RequestQueue.Authentication;
+import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.stage.accept.AcceptStage;
 import io.zookit.pipeline.stage.apply.ApplyStage;
@@ -17,10 +17,10 @@ import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.decode.DecodeStage;
 import io.zookit.pipeline.stage.decode.PendingCommand;
-import io.zookit.pipeline.stage.log.LogEvent;
 import io.zookit.pipeline.stage.log.LogQueue;
 import io.zookit.pipeline.stage.log.LogStage;
 import io.zookit.pipeline.stage.prepare.AdmissionControl;
+import io.zookit.pipeline.stage.prepare.ConnectHandler;
 import io.zookit.pipeline.stage.prepare.PrepareStage;
 import io.zookit.pipeline.stage.prepare.RequestScheduler;
 import io.zookit.pipeline.stage.prepare.StartConditions;
@@ -29,8 +29,10 @@ import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.CycleClock;
 import io.zookit.pipeline.thread.StateExecutor;
-import io.zookit.pipeline.thread.Workers;
+import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
 import org.slf4j.Logger;
@@ -76,15 +78,18 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
     private final Replication replication;
 
     private final LogQueue logRing;
-    final Workers.RingReader logThread;
+    private final OutstandingProposals proposals;
     private final CommitStage commit;
     private final ApplyStage apply;
     private final ResponseSequencer responses;
     private final ReplyStage replies;
 
-    /** Has the other components that a cycle calls. */
-    private final Node node;
-
+    private final ConnectHandler connects;
+    private final CycleDuties duties;
+    private final ServerContext server;
+    private final StateTaskQueue tasks;
+    private final RunQueue runQueue;
+    private final CycleClock cycleClock;
     private final ServerClock clock;
     private final SessionTracker sessions;
 
@@ -95,65 +100,55 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
      *
      * @return whether work is left because the time for one cycle was used up
      */
-    private boolean runCycle() {
+    boolean runCycle() {
         long nowMillis = clock.monotonicMillis();
-        node.cycleClock.begin(clock.monotonicNanos());
-        node.diskSpace.update();
+        cycleClock.begin(clock.monotonicNanos());
+        duties.diskSpace.update();
 
         // The events of the consensus are handled before the committed zxid is read. If an event queues a request,
         // every transaction that was committed before that event is therefore applied before the request is prepared.
-        node.tasks.drain();
+        tasks.drain();
         boolean unapplied = applyCommitted();
 
         // Earlier requests continue before new ones start.
         replication.continueRequests(nowMillis);
-        node.slowClients.run(nowMillis);
+        duties.slowClients.run(nowMillis);
 
         // New requests, which arrive in onEvent and then in startNext.
         takeCommands();
         pollRequestRing();
-        scheduler.run(node.closed::removeIfClosing);
-        node.closed.poll();
+        scheduler.run(duties.closed::removeIfClosing);
+        duties.closed.poll();
         sessions.touchActive();
 
         // Timers run after all requests have counted as the activity of their sessions.
         replication.runTimers(nowMillis);
-        node.handshakes.run(nowMillis);
+        duties.handshakes.run(nowMillis);
         authenticate.checkPending(nowMillis, replies);
-        node.relays.run(nowMillis);
-        node.commandRunner.continueResponses();
-        node.queries.run(nowMillis);
-        node.jobs.run(nowMillis);
-        node.heap.run(nowMillis);
-        node.poolDemand.run(nowMillis);
-        node.shedder.run(nowMillis);
+        duties.relays.run(nowMillis);
+        duties.commands.continueResponses();
+        duties.queries.run(nowMillis);
+        duties.jobs.run(nowMillis);
+        duties.heap.run(nowMillis);
+        duties.poolDemand.run(nowMillis);
+        duties.shedder.run(nowMillis);
 
         // The proposals of a cycle go to the log as one batch, and the output for each connection is sent together.
         logRing.publish();
         replies.flush();
         decode.paused().resume();
-        node.snapshots.endCycle(nowMillis);
-        node.proposals.pause(node.snapshots.delaysRequests());
+        duties.snapshots.endCycle(nowMillis);
+        proposals.pause(duties.snapshots.delaysRequests());
 
-        node.timer.at(nextDeadlineMillis(nowMillis));
+        duties.timer.at(nextDeadlineMillis(nowMillis));
         replication.cycleEnded();
         return unapplied || scheduler.hasWork() || replies.unread().hasSendableBacklogs();
     }
 
     /** Returns when a duty needs the next cycle, even if nothing arrives. */
     private long nextDeadlineMillis(long nowMillis) {
-        long next = replication.nextDeadlineMillis(nowMillis);
-        next = Math.min(next, node.slowClients.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.handshakes.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, authenticate.nextDeadlineMillis());
-        next = Math.min(next, node.relays.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.commandRunner.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.queries.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.jobs.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.heap.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.poolDemand.nextDeadlineMillis(nowMillis));
-        next = Math.min(next, node.shedder.nextDeadlineMillis(nowMillis));
-        return Math.min(next, node.snapshots.nextDeadlineMillis(nowMillis));
+        long next = Math.min(replication.nextDeadlineMillis(nowMillis), duties.nextDeadlineMillis(nowMillis));
+        return Math.min(next, authenticate.nextDeadlineMillis());
     }
 
     // ---- from DECODE to the queue of the connection
@@ -163,7 +158,7 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
         PendingCommand next;
         while ((next = decode.pendingCommands().poll()) != null) {
             countReceived(next.connection());
-            node.commandRunner.submit(next.connection(), next.command());
+            duties.commands.submit(next.connection(), next.command());
         }
     }
 
@@ -201,13 +196,13 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
                         event.verdict(),
                         connection.input().readNanos()));
         }
-        node.runQueue.wake(connection);
+        runQueue.wake(connection);
         event.clear();
         return true;
     }
 
     private void countReceived(ClientConnection connection) {
-        node.server.statistics().countReceived();
+        server.statistics().countReceived();
         connection.statistics().countReceived();
     }
 
@@ -228,7 +223,7 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
         } else if (request != null) {
             startRequest(connection, request);
         } else if (connect != null) {
-            node.connects.connect(connection, connect);
+            connects.connect(connection, connect);
         } else {
             Authentication result = queue.takeAuthentication();
             if (!connection.isClosed() && !connection.isAbandoned()) {
@@ -257,11 +252,10 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
 
     /** Passes a request through the checks, any of which may reject it. A read then gets its response, and a write continues on the leader. */
     private void route(ClientConnection connection, Request received) {
-        long cycleNanos = node.cycleClock.nanos();
+        long cycleNanos = cycleClock.nanos();
         // If another connection has taken over the session, the request is dropped without a response.
-        Request request = connection.ownsSession(node.server.role().term())
-                ? admission.admit(connection, received, cycleNanos)
-                : null;
+        Request request =
+                connection.ownsSession(server.role().term()) ? admission.admit(connection, received, cycleNanos) : null;
         if (request == null || connection.protocol().intercept(received)) {
             responses.done(connection, received);
             return;
@@ -303,32 +297,6 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
         connection.acceptRequests();
     }
 
-    // ---- LOG, on the log thread
-
-    /** Attaches the handlers of the log ring. {@link LogStage} appends and syncs each batch, and the consensus then commits it. */
-    private Workers.RingReader readLogRing() {
-        return node.parts.workers().read("log", node.logRing, node.log, new StopOnLogFailure());
-    }
-
-    /** Stops the server after a disk error or a bug on the log thread, so that nothing later is acknowledged. */
-    private final class StopOnLogFailure implements ExceptionHandler<LogEvent> {
-        @Override
-        public void handleEventException(Throwable cause, long sequence, LogEvent event) {
-            logThread.halt();
-            node.stateThread.fail("the transaction log", cause);
-        }
-
-        @Override
-        public void handleOnStartException(Throwable cause) {
-            node.stateThread.fail("the log thread", cause);
-        }
-
-        @Override
-        public void handleOnShutdownException(Throwable cause) {
-            node.stateThread.fail("the log thread", cause);
-        }
-    }
-
     // ---- from COMMIT to APPLY and REPLY
 
     /**
@@ -337,29 +305,40 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
      * @return whether committed transactions are left for the next cycle
      */
     private boolean applyCommitted() {
-        long endNanos = replication.mustApplyAll() ? Long.MAX_VALUE : node.cycleClock.nanos() + APPLY_NANOS;
+        long endNanos = replication.mustApplyAll() ? Long.MAX_VALUE : cycleClock.nanos() + APPLY_NANOS;
         return apply.applyUpTo(commit.committedZxid(), endNanos);
     }
 
-    /** Attaches the chain to both rings and to the state thread. Starts no thread. */
-    RequestPipeline(Node node) {
-        this.node = node;
-        clock = node.server.clock();
-        replication = node.replication;
-        sessions = replication.sessions().tracker();
-        decode = node.decode;
-        authenticate = node.authenticate;
-        requestRing = node.requestRing.newPoller();
-        node.requestRing.addGatingSequences(requestRing.getSequence());
-        scheduler = new RequestScheduler(node.runQueue, node.conditions, this, clock);
-        admission = node.admission;
-        authorization = node.authorization;
-        logRing = node.logQueue;
-        logThread = readLogRing();
-        commit = node.commit;
+    /** Attaches the chain to the request ring. The arguments have the stages, in the order in which a write passes them. */
+    RequestPipeline(
+            StateComponents state,
+            IntakeComponents intake,
+            WriteComponents writes,
+            Replication replication,
+            LogQueue logRing,
+            OutputComponents output,
+            CycleDuties duties) {
+        this.replication = replication;
+        this.logRing = logRing;
+        this.duties = duties;
+        server = state.server;
+        clock = server.clock();
+        tasks = state.tasks;
+        runQueue = state.runQueue;
+        cycleClock = state.cycleClock;
+        decode = intake.decode;
+        authenticate = intake.authenticate;
+        connects = intake.connects;
+        admission = intake.admission;
+        authorization = intake.authorization;
+        proposals = writes.proposals;
+        commit = writes.commit;
         apply = replication.apply();
-        responses = node.responses;
-        replies = node.replies;
-        node.stateThread.cycle(this::runCycle);
+        sessions = replication.sessions().tracker();
+        responses = output.responses;
+        replies = output.replies;
+        requestRing = intake.requestRing.newPoller();
+        intake.requestRing.addGatingSequences(requestRing.getSequence());
+        scheduler = new RequestScheduler(runQueue, intake.conditions, this, clock);
     }
 }

@@ -6,15 +6,18 @@ import io.zookit.tree.DataTree;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Exposes a server's state to simulation tests. Use it only while the simulated pipeline is paused between steps. */
 public final class StateView {
     private final ReplicaState state;
-    private final Node node;
+    private final MemoryAccount memory;
+    private final @Nullable MemberPipeline member;
 
-    StateView(Node node) {
-        this.state = node.server.state();
-        this.node = node;
+    StateView(ReplicaState state, MemoryAccount memory, @Nullable MemberPipeline member) {
+        this.state = state;
+        this.memory = memory;
+        this.member = member;
     }
 
     /** Returns the committed tree. A state reload replaces the instance. */
@@ -38,12 +41,12 @@ public final class StateView {
 
     /** Returns the number of clients that are waiting for a response from the leader. */
     public int waiting() {
-        return member().waitingClients();
+        return member().forwarding.forwarder.waiting() + member().sessions().pendingConnects();
     }
 
     /** Returns when the current role or election began, in milliseconds of the monotonic clock. */
     public long roleSinceMillis() {
-        return member().roles.sinceMillis();
+        return member().roles.transitions.sinceMillis();
     }
 
     /** Returns the number of registered watches. */
@@ -52,10 +55,10 @@ public final class StateView {
     }
 
     public MemoryAccount memory() {
-        return node.memory;
+        return memory;
     }
 
     private MemberPipeline member() {
-        return Objects.requireNonNull(node.member, "a standalone server has no leader");
+        return Objects.requireNonNull(member, "a standalone server has no leader");
     }
 }

@@ -1,20 +1,20 @@
 package io.zookit.pipeline;
 
+import io.zookit.model.ReloadReport;
+import io.zookit.monitoring.LimitViolations;
+import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.auth.AccessPlugins;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.member.forward.RequestForwarder;
 import io.zookit.pipeline.member.role.RoleTransitions;
 import io.zookit.pipeline.member.session.SessionOwners;
 import io.zookit.pipeline.member.state.EnsembleOptions;
 import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.write.LeaderRequestHandler;
-import io.zookit.model.ReloadReport;
-import io.zookit.monitoring.LimitViolations;
-import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.operator.HistoryJobs;
 import io.zookit.pipeline.operator.OperatorParts;
-import io.zookit.pipeline.auth.AccessPlugins;
-import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.RunQueue;
-import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
@@ -69,52 +69,52 @@ public final class NodeInternals {
                 "test", "srvr"::equals, (dryRun, sessionId) -> ReloadReport.failed("no file"), HistoryJobs.OMITTED);
         Additions additions = new Additions(Optional.empty(), Optional.empty(), Optional.empty());
         node = new Node(plugins, operators, additions, new NodeOptions(configured, ensemble, false, GatewayTrust.NONE));
-        parts = node.parts;
-        options = node.options;
-        server = node.server;
-        access = node.access;
-        stateThread = node.stateThread;
-        executor = node.executor;
-        tasks = node.tasks;
-        runQueue = node.runQueue;
-        violations = node.violations;
-        memory = node.memory;
-        authenticate = node.authenticate;
-        connects = node.connects;
-        prepare = node.prepare;
-        propose = node.propose;
-        proposals = node.proposals;
-        commit = node.commit;
-        reaper = node.reaper;
-        snapshots = node.snapshots;
-        replies = node.replies;
-        reads = node.reads;
-        responses = node.responses;
+        parts = node.state.parts;
+        options = node.state.options;
+        server = node.state.server;
+        access = node.state.access;
+        stateThread = node.state.thread;
+        executor = node.state.executor;
+        tasks = node.state.tasks;
+        runQueue = node.state.runQueue;
+        violations = node.limits.violations;
+        memory = node.limits.memory;
+        authenticate = node.intake.authenticate;
+        connects = node.intake.connects;
+        prepare = node.writes.prepare;
+        propose = node.writes.propose;
+        proposals = node.writes.proposals;
+        commit = node.writes.commit;
+        reaper = node.writes.reaper;
+        snapshots = node.storage.snapshots;
+        replies = node.output.replies;
+        reads = node.output.reads;
+        responses = node.output.responses;
         member = node.member;
     }
 
     public MemberChannel channel() {
-        return node.member.channel;
+        return node.member.peers.channel;
     }
 
     public RequestForwarder forwarder() {
-        return node.member.forwarder;
+        return node.member.forwarding.forwarder;
     }
 
     public LeaderRequestHandler leader() {
-        return node.member.leader;
+        return node.member.forwarding.leader;
     }
 
     public SessionOwners owners() {
-        return node.member.owners;
+        return node.member.forwarding.owners;
     }
 
     public RoleTransitions roles() {
-        return node.member.roles;
+        return node.member.roles.transitions;
     }
 
     public Replica replica() {
-        return node.replication;
+        return node.replication.replica();
     }
 
     public RequestScheduler.Starter pipeline() {

@@ -15,7 +15,6 @@ import io.zookit.model.Txn;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
-import io.zookit.pipeline.NodeInternals;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;

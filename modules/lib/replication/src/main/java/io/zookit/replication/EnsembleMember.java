@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>{@link ZabNode} lists the steps of a write. {@link Driver} carries out the node's effects, except for those on the storage, which go to {@link
- * StorageBridge}. The replica is {@code io.zookit.pipeline.MemberPipeline}.
+ * StorageBridge}. The replica is {@code io.zookit.pipeline.MemberReplica}.
  */
 public final class EnsembleMember implements EnsembleConsensus {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);

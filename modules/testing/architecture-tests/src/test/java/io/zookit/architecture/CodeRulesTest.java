@@ -3,7 +3,9 @@ package io.zookit.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -54,18 +56,22 @@ class CodeRulesTest {
             "io.zookit.tck.ServerProcess",
             "io.zookit.tck.StorageProcess");
 
+    private static final DescribedPredicate<JavaClass> PIPELINE_STAGES = resideInAPackage("io.zookit.pipeline.*..")
+            .and(resideOutsideOfPackages("io.zookit.pipeline.member..", "io.zookit.pipeline.operator.."));
+
     /** Reason: a standalone server must be complete without the packages of ensembles and operators, which share its module. */
     @Test
     void thePackagesOfThePipelineModuleUseOnlyEarlierOnes() {
-        List<String> order =
-                List.of("io.zookit.pipeline..", "io.zookit.pipeline.member..", "io.zookit.pipeline.operator..", "io.zookit.pipeline..");
+        List<DescribedPredicate<JavaClass>> order = List.of(
+                PIPELINE_STAGES,
+                resideInAPackage("io.zookit.pipeline.member.."),
+                resideInAPackage("io.zookit.pipeline.operator.."),
+                resideInAPackage("io.zookit.pipeline"));
         for (int i = 1; i < order.size(); i++) {
             noClasses()
-                    .that()
-                    .resideInAnyPackage(order.subList(0, i).toArray(String[]::new))
+                    .that(DescribedPredicate.or(order.subList(0, i)))
                     .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage(order.get(i))
+                    .dependOnClassesThat(order.get(i))
                     .check(CLASSES);
         }
     }
@@ -139,7 +145,10 @@ class CodeRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(replica)
-                .or(named("io.zookit.pipeline.MemberPipeline"))
+                .or(named(
+                        "io.zookit.pipeline.MemberPipeline",
+                        "io.zookit.pipeline.MemberReplica",
+                        "io.zookit.pipeline.MemberEventHandler"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "com.lmax..",
@@ -174,8 +183,7 @@ class CodeRulesTest {
     @Test
     void thePipelineUsesNoProtocolOfMembersRelaysOrOperators() {
         noClasses()
-                .that()
-                .resideInAPackage("io.zookit.pipeline..")
+                .that(PIPELINE_STAGES)
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
@@ -215,13 +223,7 @@ class CodeRulesTest {
                 .haveRawType(named("io.zookit.tree.DataTree", "io.zookit.snapshotting.Recovery$Recovered"))
                 .and()
                 .areDeclaredInClassesThat()
-                .resideInAnyPackage(
-                        "io.zookit.pipeline..",
-                        "io.zookit.pipeline.member..",
-                        "io.zookit.pipeline.operator..",
-                        "io.zookit.pipeline..",
-                        "io.zookit.moves..",
-                        "io.zookit.diagnostics..")
+                .resideInAnyPackage("io.zookit.pipeline..", "io.zookit.moves..", "io.zookit.diagnostics..")
                 .should()
                 // An EarlierTree exists only during one read.
                 .beDeclaredInClassesThat(named("io.zookit.pipeline.state.ReplicaState", "io.zookit.moves.EarlierTree"))
@@ -369,9 +371,6 @@ class CodeRulesTest {
         for (SourceModule part : SOURCE_TREE.all()) {
             if (part.name().equals("launchers")) {
                 exported.addAll(part.descriptor().packages());
-            }
-            if (part.name().equals("pipeline")) {
-                exported.addAll(List.of("io.zookit.pipeline", "io.zookit.pipeline.member"));
             }
             part.descriptor().exports().forEach(exports -> exported.add(exports.source()));
             part.descriptor().provides().forEach(provides -> providers.addAll(provides.providers()));

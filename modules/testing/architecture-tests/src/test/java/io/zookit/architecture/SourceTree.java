@@ -29,12 +29,12 @@ final class SourceTree {
             "pipeline.stage.commit",
             "pipeline.stage.apply",
             "pipeline.stage.reply",
-            "member.state",
-            "member.forward",
-            "member.session",
-            "member.write",
-            "member.role",
-            "member.digest");
+            "pipeline.member.state",
+            "pipeline.member.forward",
+            "pipeline.member.session",
+            "pipeline.member.write",
+            "pipeline.member.role",
+            "pipeline.member.digest");
 
     /** Deterministic modules, which use no threads, locks, sockets, files, clocks, randomness or loggers. */
     static final Set<String> PURE = Set.of("model", "wire", "tree", "watch", "session", "operation", "zab", "relay");

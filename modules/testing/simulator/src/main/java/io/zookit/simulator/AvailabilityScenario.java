@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.Network;

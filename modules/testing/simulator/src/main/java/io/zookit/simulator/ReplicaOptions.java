@@ -41,9 +41,10 @@ final class ReplicaOptions {
     }
 
     private static SnapshotPolicy snapshots(SimulationOptions options) {
-        RestartRule afterReplay = options.fixed() == null && options.choice("restart rule").coin()
-                ? RestartRule.SNAPSHOT_WHEN_SERVING
-                : RestartRule.SNAPSHOT_AT_ONCE;
+        RestartRule afterReplay =
+                options.fixed() == null && options.choice("restart rule").coin()
+                        ? RestartRule.SNAPSHOT_WHEN_SERVING
+                        : RestartRule.SNAPSHOT_AT_ONCE;
         return SnapshotPolicy.byTransactions(options.snapshotTransactions())
                 .with(options.has(Feature.SNAPSHOT_AFTER_REPLAY) ? afterReplay : RestartRule.NONE);
     }

@@ -1,8 +1,8 @@
 package io.zookit.simulator;
 
-import io.zookit.pipeline.member.secret.StoredSecret;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
+import io.zookit.pipeline.member.secret.StoredSecret;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.EnsembleSecret;
 import io.zookit.session.SecretCoordinator;

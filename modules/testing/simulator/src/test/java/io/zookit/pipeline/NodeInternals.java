@@ -1,10 +1,10 @@
 package io.zookit.pipeline;
 
 import io.zookit.model.ReloadReport;
-import io.zookit.pipeline.operator.HistoryJobs;
-import io.zookit.pipeline.operator.OperatorParts;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.monitor.HeapMonitor;
+import io.zookit.pipeline.operator.HistoryJobs;
+import io.zookit.pipeline.operator.OperatorParts;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.state.ServerContext;
@@ -22,9 +22,9 @@ public final class NodeInternals {
                 "test", "srvr"::equals, (dryRun, sessionId) -> ReloadReport.failed("no file"), HistoryJobs.OMITTED);
         Additions additions = new Additions(Optional.empty(), Optional.empty(), Optional.empty());
         node = new Node(plugins, operators, additions, new NodeOptions(configured, null, false, GatewayTrust.NONE));
-        server = node.server;
-        memory = node.memory;
-        heap = node.heap;
+        server = node.state.server;
+        memory = node.limits.memory;
+        heap = node.limits.heap;
     }
 
     /** Replaces the limits on the calling thread. */

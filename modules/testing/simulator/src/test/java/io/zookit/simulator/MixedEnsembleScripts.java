@@ -2,8 +2,8 @@ package io.zookit.simulator;
 
 import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
 
-import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.simulator.ScriptedClient.Call;
 import io.zookit.simulator.ScriptedCluster.Builder;
 import io.zookit.simulator.keeper.KeeperRequest;

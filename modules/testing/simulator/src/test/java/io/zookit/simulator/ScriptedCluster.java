@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.Zxid;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.check.Checker;
 import io.zookit.simulator.check.ServerView;

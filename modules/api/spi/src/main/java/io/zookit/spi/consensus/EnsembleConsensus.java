@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *
  * <p>This interface, {@link EnsembleReplica} and their events connect the server to the bundled ZAB plugin. They are not part of the public
  * API, and may change in any release. {@code io.zookit.replication.EnsembleMember} implements this interface, and
- * {@code io.zookit.pipeline.MemberPipeline} is the replica.
+ * {@code io.zookit.pipeline.MemberReplica} is the replica.
  */
 public interface EnsembleConsensus extends Consensus {
     /** Identifies the leader itself as the recipient of a {@link ConsensusEvent}. No learner has this id. */

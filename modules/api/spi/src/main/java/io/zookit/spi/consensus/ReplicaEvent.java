@@ -10,13 +10,16 @@ import java.util.function.Consumer;
  * {@code learner} identifies the leader's connection to a follower or an observer.
  */
 public sealed interface ReplicaEvent {
+    /** An event that concerns the replicated state, which the server processes on its state thread. */
+    sealed interface StateEvent extends ReplicaEvent {}
+
     // ---- transactions and roles
 
     /**
      * Delivers a transaction for which the log has no room yet. The consensus passes it to {@link Replica#log} later, in order, and may
      * report it as committed before that. For any other transaction, that call implies this event.
      */
-    record Proposed(long zxid, byte[] record) implements ReplicaEvent {}
+    record Proposed(long zxid, byte[] record) implements StateEvent {}
 
     /**
      * A role has started or, with {@link Role#LOOKING}, ended.
@@ -27,7 +30,7 @@ public sealed interface ReplicaEvent {
      * <p>When a role ends, {@link EnsembleReplica#handle} blocks until the replica proposes and requests nothing more. No snapshot is written
      * from then until the next role, so the consensus may replace the stored snapshots and log.
      */
-    record RoleChanged(Role role, long epoch) implements ReplicaEvent {}
+    record RoleChanged(Role role, long epoch) implements StateEvent {}
 
     /**
      * Enables session fencing for the role that starts with the next event. The leader's replica receives this event too.
@@ -39,12 +42,12 @@ public sealed interface ReplicaEvent {
      * @param previousEpoch an earlier epoch; no transaction was committed in any epoch between it and the new epoch
      * @param channelTypes those of the leader's {@link EnsembleReplica#channelTypes}, other than leases, that can reach it from here
      */
-    record FencingEnabled(long previousEpoch, Set<Integer> channelTypes) implements ReplicaEvent {}
+    record FencingEnabled(long previousEpoch, Set<Integer> channelTypes) implements StateEvent {}
 
     // ---- messages of other members
 
     /** A message from the leader or from a learner. The replica may postpone it until {@link EnsembleReplica#roundEnded}. */
-    sealed interface Message extends ReplicaEvent {}
+    sealed interface Message extends StateEvent {}
 
     /**
      * A request that a learner has forwarded to this leader. The replica handles requests in arrival order. It responds to a sync with
@@ -76,19 +79,19 @@ public sealed interface ReplicaEvent {
      * Makes the replica rebuild its state from the newest snapshot and the log, while no transaction is in flight. {@link
      * ConsensusEvent.StateReloaded} reports completion. If the state cannot be rebuilt, the server stops.
      */
-    record Reload() implements ReplicaEvent {}
+    record Reload() implements StateEvent {}
 
     /**
      * Like {@link Reload}, after the log was truncated. The replica keeps its state, and its clients, if it has applied none of the removed
      * transactions.
      */
-    record Truncated(long lastKeptZxid) implements ReplicaEvent {}
+    record Truncated(long lastKeptZxid) implements StateEvent {}
 
     /**
      * Lets a replica without a role apply the logged transactions up to a zxid, so that a long synchronization does not fill its memory.
      * Before the next role, each of them is either committed or {@link Truncated}. No client may observe them until then.
      */
-    record Replay(long zxid) implements ReplicaEvent {}
+    record Replay(long zxid) implements StateEvent {}
 
     /**
      * A learner needs a snapshot of committed transactions, and none is recent enough. {@link ConsensusEvent.SnapshotTaken} reports
@@ -97,7 +100,7 @@ public sealed interface ReplicaEvent {
      * @param fallback receives a snapshot that cannot be written to the disk, and replaces the fallback of an earlier event. It is called at
      *     most once, on any thread, and possibly when no learner is waiting any more. It must not block, and must close the snapshot
      */
-    record SnapshotWanted(long atLeastZxid, Optional<Consumer<StreamedSnapshot>> fallback) implements ReplicaEvent {}
+    record SnapshotWanted(long atLeastZxid, Optional<Consumer<StreamedSnapshot>> fallback) implements StateEvent {}
 
     // ---- the membership
 
@@ -110,13 +113,13 @@ public sealed interface ReplicaEvent {
      *
      * @param text the configuration in ZooKeeper's format: {@code server.N} lines, groups, weights and, last, the version in hexadecimal
      */
-    record MembershipChanged(String text) implements ReplicaEvent {}
+    record MembershipChanged(String text) implements StateEvent {}
 
     /**
      * One report for each member, including this server, ordered by server id. Sent before every role, and whenever a report changes. If
      * the leader does not distribute reports, only this server's report contains attributes.
      */
-    record MembersReported(List<MemberReport> members) implements ReplicaEvent {}
+    record MembersReported(List<MemberReport> members) implements StateEvent {}
 
     /**
      * The membership assigns a new client address to this server. Existing connections stay open.
@@ -128,19 +131,19 @@ public sealed interface ReplicaEvent {
     // ---- the time without a role
 
     /** This server has started or joined an election, for a reason that is a short phrase for operators. */
-    record ElectionStarted(String reason) implements ReplicaEvent {}
+    record ElectionStarted(String reason) implements StateEvent {}
 
     /** A leader with a quorum has accepted this learner. The replica stays out of read-only mode until the next role or election. */
-    record SynchronizationStarted() implements ReplicaEvent {}
+    record SynchronizationStarted() implements StateEvent {}
 
     /** This server has lost its data, or has received only a part. The replica stays out of read-only mode until the next role. */
-    record DataIncomplete() implements ReplicaEvent {}
+    record DataIncomplete() implements StateEvent {}
 
     /**
      * A new estimate of whether the other members are without a leader too; initially they are not. While they are, the replica keeps its
      * clients for longer, because those would not be served elsewhere.
      */
-    record OutageShared(boolean shared) implements ReplicaEvent {}
+    record OutageShared(boolean shared) implements StateEvent {}
 
     /**
      * Why this server has had no role for an unusually long time, sent about once a second. The replica logs the reason, and shows it in its

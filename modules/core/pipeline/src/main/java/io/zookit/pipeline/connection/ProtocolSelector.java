@@ -1,7 +1,6 @@
 package io.zookit.pipeline.connection;
 
 import io.zookit.model.Id;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
@@ -10,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the {@link ConnectionProtocol} of each connection from its first frame. Called on the transport threads. */
-public interface ProtocolSelector extends TimedTask {
+public interface ProtocolSelector {
     /** Treats every peer as an ordinary client. */
     ProtocolSelector PLAIN = new ProtocolSelector() {};
 
@@ -37,6 +36,10 @@ public interface ProtocolSelector extends TimedTask {
     }
 
     /** Sends the notices of the protocols that are due. Called on the state thread. */
-    @Override
     default void run(long nowMillis) {}
+
+    /** Returns when the next notice is due, or {@link Long#MAX_VALUE}. Called on the state thread. */
+    default long nextDeadlineMillis(long nowMillis) {
+        return Long.MAX_VALUE;
+    }
 }

@@ -9,7 +9,6 @@ import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.stage.decode.PausedConnections;
 import io.zookit.pipeline.stage.prepare.StartConditions;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.Session;
 import java.util.Comparator;
 
@@ -20,7 +19,7 @@ import java.util.Comparator;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class SlowClients implements TimedTask {
+public final class SlowClients {
 
     /** The polling interval. A transport need not report that a client has read its output. */
     private static final int CHECK_INTERVAL_MILLIS = 50;
@@ -58,7 +57,6 @@ public final class SlowClients implements TimedTask {
         this.limits = limits;
     }
 
-    @Override
     public void run(long nowMillis) {
         ClientConnection next;
         while ((next = unread.nextDrained()) != null) {
@@ -150,7 +148,6 @@ public final class SlowClients implements TimedTask {
         unread.abort(connection);
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return hasClientsUnderBackpressure() ? Math.max(nowMillis, nextCheckMillis) : NEVER;
     }

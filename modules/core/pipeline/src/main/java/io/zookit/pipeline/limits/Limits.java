@@ -6,7 +6,6 @@ import io.zookit.operation.LimitListener;
 import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.WatchLimits;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -58,11 +57,6 @@ public record Limits(
                 RateRules.NONE,
                 SizeLimits.NONE,
                 CapacityError.DEFAULT);
-    }
-
-    /** Returns the schemes of which a client needs one identity; empty to serve all clients. */
-    public Set<String> requiredSchemes() {
-        return credentials.schemes();
     }
 
     /**

@@ -1,13 +1,13 @@
 package io.zookit.pipeline.operator;
 
-import io.zookit.pipeline.member.peer.DigestReports;
-import io.zookit.pipeline.member.state.MemberAttributes;
-import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.member.state.MemberRole;
 import io.zookit.model.ErrorCode;
 import io.zookit.operation.Caller;
 import io.zookit.operation.MemberControl;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.member.peer.DigestReports;
+import io.zookit.pipeline.member.state.MemberAttributes;
+import io.zookit.pipeline.member.state.MemberContext;
+import io.zookit.pipeline.member.state.MemberRole;
 import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.zookit.pipeline.operator;
 
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.MemberQuery;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.concurrent.ThreadFactory;
  *
  * <p>Used only by the state thread, except for {@link #close}.
  */
-public final class MemberJobs implements TimedTask, AutoCloseable {
+public final class MemberJobs implements AutoCloseable {
     /** The limit for each kind, so that history queries cannot keep an operator from freeing disk space. */
     static final int JOBS_MAX = 4;
 
@@ -86,7 +85,6 @@ public final class MemberJobs implements TimedTask, AutoCloseable {
         return chunk.fields();
     }
 
-    @Override
     public void run(long nowMillis) {
         if (started.isEmpty()) {
             return;
@@ -99,7 +97,6 @@ public final class MemberJobs implements TimedTask, AutoCloseable {
         });
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return started.isEmpty()
                 ? Long.MAX_VALUE

@@ -1,14 +1,13 @@
 package io.zookit.pipeline.operator;
 
 import io.zookit.json.JsonWriter;
-import io.zookit.pipeline.member.peer.MemberMailbox;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.operation.Caller;
 import io.zookit.operation.QueryControl;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.member.peer.MemberMailbox;
 import io.zookit.pipeline.thread.StateTaskQueue;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.MemberQuery;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used only by the state thread, except for {@link #submit}.
  */
-public final class MemberQueries implements QueryControl, TimedTask {
+public final class MemberQueries implements QueryControl {
     private static final Logger LOG = LoggerFactory.getLogger(MemberQueries.class);
     private static final int QUERIES_MAX = 32;
     private static final int RESULT_BYTES_MAX = 512 << 10;
@@ -190,7 +189,6 @@ public final class MemberQueries implements QueryControl, TimedTask {
         return JsonWriter.text(result, JsonWriter.Style.JAVASCRIPT).getBytes(StandardCharsets.UTF_8);
     }
 
-    @Override
     public void run(long nowMillis) {
         while (deadline(relayed, MemberMailbox.EXPIRY_MILLIS) <= nowMillis) {
             removeOldest(relayed)
@@ -203,7 +201,6 @@ public final class MemberQueries implements QueryControl, TimedTask {
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return Math.min(deadline(relayed, MemberMailbox.EXPIRY_MILLIS), deadline(unfetched, RESULT_RETENTION_MILLIS));
     }

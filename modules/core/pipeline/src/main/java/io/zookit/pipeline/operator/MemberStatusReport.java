@@ -18,13 +18,13 @@ import io.zookit.health.MemberStatus.Waiting;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.StorageFacts;
-import io.zookit.pipeline.member.peer.DigestReports;
-import io.zookit.pipeline.member.peer.StatusAttributes;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.operation.AccessControl;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.member.peer.DigestReports;
+import io.zookit.pipeline.member.peer.StatusAttributes;
 import io.zookit.pipeline.memory.monitor.HeapMonitor;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
@@ -240,7 +240,7 @@ public record MemberStatusReport(
     private boolean isOpenToAnyone(PipelineFacts facts) {
         Znode config = facts.state().tree().find(ZnodePath.CONFIG);
 
-        return options.limits().requiredSchemes().isEmpty()
+        return options.limits().credentials().schemes().isEmpty()
                 && (config == null || access.allows(ZnodePath.CONFIG, config.acl(), Permissions.READ, List.of()));
     }
 }

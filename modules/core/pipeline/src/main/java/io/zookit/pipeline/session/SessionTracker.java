@@ -12,7 +12,6 @@ import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.Session;
 import io.zookit.session.SessionEvent;
 import io.zookit.spi.session.SessionExpiry;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class SessionTracker implements TimedTask {
+public final class SessionTracker {
     private static final Logger LOG = LoggerFactory.getLogger(SessionTracker.class);
 
     /**
@@ -199,7 +198,6 @@ public final class SessionTracker implements TimedTask {
     }
 
     /** Expires sessions. All requests that arrived before this cycle must have counted as activity. */
-    @Override
     public void run(long nowMillis) {
         while (nowMillis >= nextRevocationMillis()) {
             expireNow(revocations.remove().sessionId());
@@ -272,7 +270,6 @@ public final class SessionTracker implements TimedTask {
     }
 
     /** Omits the expiries that wait for credits, because the commit that returns a credit triggers a cycle. */
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return role.serves() || role.readsOnly()
                 ? Math.min(expiry.nextDeadlineMillis(), nextRevocationMillis())

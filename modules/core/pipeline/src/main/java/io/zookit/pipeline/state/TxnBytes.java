@@ -25,7 +25,8 @@ public final class TxnBytes {
         long ownBytes = switch (txn) {
             case Txn.Create create -> (long) ACL_ENTRY_BYTES * create.acl().size();
             case Txn.SetAcl set -> (long) ACL_ENTRY_BYTES * set.acl().size();
-            case Txn.Multi multi -> multi.parts().stream().mapToLong(TxnBytes::objectBytes).sum();
+            case Txn.Multi multi ->
+                multi.parts().stream().mapToLong(TxnBytes::objectBytes).sum();
             case Txn.Delete _, Txn.SetData _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> 0;
         };
         return CHANGE_BYTES + ownBytes;

@@ -4,7 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A FIFO queue of tasks that other threads submit to the state thread. Nearly all are events of the consensus for {@link io.zookit.pipeline.MemberPipeline#onEvent}.
+ * A FIFO queue of tasks that other threads submit to the state thread. Nearly all are events of the consensus for {@link io.zookit.pipeline.MemberEventHandler#onEvent}.
  */
 public final class StateTaskQueue {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

@@ -11,6 +11,6 @@ class MemberPipelineTest {
         MemberFixture fixture = new MemberFixture();
 
         // The fixture throws the fatal errors that it receives.
-        assertThrows(AssertionError.class, () -> fixture.member.handle(new ReplicaEvent.Stopped("a test")));
+        assertThrows(AssertionError.class, () -> fixture.member.replica().handle(new ReplicaEvent.Stopped("a test")));
     }
 }

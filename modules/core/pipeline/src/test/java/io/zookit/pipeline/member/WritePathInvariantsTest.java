@@ -21,7 +21,7 @@ class WritePathInvariantsTest {
     private static final Txn TXN = new Txn.CreateSession(500);
 
     private final MemberFixture fixture = new MemberFixture();
-    private final EnsembleReplica replica = fixture.member;
+    private final EnsembleReplica replica = fixture.member.replica();
 
     private static byte[] record(long zxid) {
         return Requests.record(new TxnHeader(1, 1, zxid, 1), TXN);

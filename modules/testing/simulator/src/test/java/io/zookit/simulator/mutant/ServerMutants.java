@@ -16,9 +16,9 @@ final class ServerMutants {
                     Mutant.APPLIED_BEFORE_COMMIT,
                     List.of(new Edit(
                             PIPELINE,
-                            "MemberPipeline",
-                            "node.logQueue.publishNow(zxid, record);",
-                            "node.logQueue.publishNow(zxid, record);\n        commit.committed(zxid);"))),
+                            "MemberReplica",
+                            "log.queue.publishNow(zxid, record);",
+                            "log.queue.publishNow(zxid, record);\n        commit.committed(zxid);"))),
             entry(
                     Mutant.APPLY_SKIPS_ONE,
                     List.of(
@@ -54,7 +54,7 @@ final class ServerMutants {
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
-                            new Edit(PIPELINE, "MemberPipeline", "/ 4;\n        node.snapshots.suspend();", "/ 4;"),
+                            new Edit(PIPELINE, "MemberReplica", "/ 4;\n        snapshots.suspend();", "/ 4;"),
                             new Edit(
                                     PIPELINE,
                                     "SnapshotSchedule",
@@ -78,7 +78,11 @@ final class ServerMutants {
                                     "PrepareStage",
                                     "private RequestLimits limits;",
                                     "private RequestLimits limits; public io.zookit.pipeline.stage.reply.ResponseSequencer responses;"),
-                            new Edit(PIPELINE, "Node", "reaper = new", "prepare.responses = responses; reaper = new"),
+                            new Edit(
+                                    PIPELINE,
+                                    "WriteComponents",
+                                    "reaper = new",
+                                    "prepare.responses = output.responses; reaper = new"),
                             new Edit(
                                     PIPELINE,
                                     "PrepareStage",

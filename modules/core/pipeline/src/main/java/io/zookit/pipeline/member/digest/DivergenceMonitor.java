@@ -2,12 +2,11 @@ package io.zookit.pipeline.member.digest;
 
 import io.zookit.health.EnsembleConfig;
 import io.zookit.integrity.DataRepair;
+import io.zookit.model.Zxid;
 import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.peer.DigestReports;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.model.Zxid;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.tree.DataTree;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class DivergenceMonitor implements TimedTask {
+public final class DivergenceMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceMonitor.class);
 
     private static final String SAMPLES = "digest.samples";
@@ -118,7 +117,6 @@ public final class DivergenceMonitor implements TimedTask {
                 report.attributes().containsKey(UNCONFIRMED));
     }
 
-    @Override
     public void run(long nowMillis) {
         boolean newTerm = term != server.role().term();
         if (newTerm) {
@@ -267,7 +265,6 @@ public final class DivergenceMonitor implements TimedTask {
                         successor, result -> LOG.info("Leader transfer to server {}: {}", successor, result));
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         if (!samplesPublished || !server.role().serves()) {
             return Long.MAX_VALUE;

@@ -1,13 +1,13 @@
 package io.zookit.pipeline.member.forward;
 
-import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveRecords;
 
 /**
  * Chooses the cxid under which a learner forwards a request, and recognizes the resulting transaction by it.

@@ -1,9 +1,5 @@
 package io.zookit.pipeline.member.forward;
 
-import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.member.state.MoveRecords;
-import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -13,6 +9,10 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.PendingTxn;
+import io.zookit.pipeline.member.state.MemberContext;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;

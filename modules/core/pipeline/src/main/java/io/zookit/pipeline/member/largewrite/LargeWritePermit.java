@@ -1,12 +1,11 @@
 package io.zookit.pipeline.member.largewrite;
 
+import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.ChannelMessage;
 import java.nio.ByteBuffer;
 
@@ -30,7 +29,7 @@ import java.nio.ByteBuffer;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class LargeWritePermit implements TimedTask {
+public final class LargeWritePermit {
     private static final int TYPE = 2002;
     private static final int REQUEST_BYTES = Long.BYTES + Integer.BYTES + 1;
     private static final int POLL_MILLIS = 20;
@@ -108,7 +107,6 @@ public final class LargeWritePermit implements TimedTask {
         return member == serverId ? memory.frameBytesMax() : memory.forwardedBytesMax();
     }
 
-    @Override
     public void run(long nowMillis) {
         if (term != role.term()) {
             term = role.term();
@@ -181,7 +179,6 @@ public final class LargeWritePermit implements TimedTask {
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         if (phase == Phase.IDLE) {
             return queue.hasWaiters() ? nowMillis : Long.MAX_VALUE;

@@ -1,8 +1,8 @@
 package io.zookit.pipeline.member.peer;
 
+import io.zookit.operation.Extensions;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.operation.Extensions;
 import io.zookit.spi.consensus.MemberReport;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,6 @@ package io.zookit.pipeline.member.peer;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.wire.JuteReader;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class MemberMailbox implements TimedTask {
+public final class MemberMailbox {
     /** How long the leader keeps a message. */
     public static final int EXPIRY_MILLIS = 3_000;
 
@@ -175,14 +174,12 @@ public final class MemberMailbox implements TimedTask {
         return EMPTY;
     }
 
-    @Override
     public void run(long nowMillis) {
         while (nextDeadlineMillis(nowMillis) <= nowMillis) {
             stored.remove();
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return stored.isEmpty() ? Long.MAX_VALUE : stored.element().expiryMillis();
     }

@@ -1,9 +1,9 @@
 package io.zookit.pipeline.member.peer;
 
 import io.zookit.health.MemberStatus.Peer;
+import io.zookit.model.Zxid;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;

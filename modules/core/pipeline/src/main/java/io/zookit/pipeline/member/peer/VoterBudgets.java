@@ -1,13 +1,12 @@
 package io.zookit.pipeline.member.peer;
 
 import io.zookit.health.EnsembleConfig;
-import io.zookit.pipeline.member.state.MemberAttributes;
-import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.operation.DataLimit;
 import io.zookit.operation.DataLimit.Budget;
+import io.zookit.pipeline.member.state.MemberAttributes;
+import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.monitor.DataBudget;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
  */
-public final class VoterBudgets implements DataBudget, TimedTask {
+public final class VoterBudgets implements DataBudget {
     private static final Logger LOG = LoggerFactory.getLogger(VoterBudgets.class);
 
     private static final String LIMIT = "data.limitBytes";
@@ -190,7 +189,6 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         });
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis >= nextDemandEndMillis) {
             expireDemands(nowMillis);

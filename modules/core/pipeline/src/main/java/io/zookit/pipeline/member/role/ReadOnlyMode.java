@@ -2,7 +2,6 @@ package io.zookit.pipeline.member.role;
 
 import io.zookit.pipeline.member.state.EnsembleOptions;
 import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.thread.TimedTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +11,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class ReadOnlyMode implements TimedTask {
+public final class ReadOnlyMode {
     private static final Logger LOG = LoggerFactory.getLogger(ReadOnlyMode.class);
 
     private final MemberRole role;
@@ -43,7 +42,6 @@ public final class ReadOnlyMode implements TimedTask {
     }
 
     /** Enters read-only mode if the timer has expired. */
-    @Override
     public void run(long millis) {
         if (millis >= beginMillis) {
             beginMillis = Long.MAX_VALUE;
@@ -53,7 +51,6 @@ public final class ReadOnlyMode implements TimedTask {
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long millis) {
         return beginMillis;
     }

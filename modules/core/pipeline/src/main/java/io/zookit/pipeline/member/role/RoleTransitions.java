@@ -1,5 +1,8 @@
 package io.zookit.pipeline.member.role;
 
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.pipeline.member.forward.RequestForwarder;
 import io.zookit.pipeline.member.session.ConnectionRetention;
 import io.zookit.pipeline.member.session.MemberSessions;
@@ -7,9 +10,6 @@ import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.member.state.MemberRole;
 import io.zookit.pipeline.member.write.LeaderRequestHandler;
-import io.zookit.monitoring.metrics.Measurements;
-import io.zookit.monitoring.metrics.MetricRegistry;
-import io.zookit.monitoring.metrics.Summary;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.propose.ContainerReaper;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;

@@ -1,11 +1,10 @@
 package io.zookit.pipeline.member.secret;
 
 import io.zookit.health.PasswordStatus;
-import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
+import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.stage.reply.ReplyStage;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.SecretUse;
 import io.zookit.session.Session;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class PasswordRollback implements TimedTask {
+public final class PasswordRollback {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRollback.class);
 
     private static final int CHECK_MILLIS = 1_000;
@@ -61,7 +60,6 @@ public final class PasswordRollback implements TimedTask {
         endMillis = Long.MAX_VALUE;
     }
 
-    @Override
     public void run(long nowMillis) {
         if (passwords.use() != SecretUse.ACCEPT) {
             return;
@@ -121,7 +119,6 @@ public final class PasswordRollback implements TimedTask {
         return StreamSupport.stream(server.state().sessions().spliterator(), false);
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         boolean isRunning = passwords.use() == SecretUse.ACCEPT
                 && issuesOnlyPublic

@@ -5,7 +5,6 @@ import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.EnsembleSecret;
 import io.zookit.session.SecretCoordinator.Report;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
  */
-public final class SecretDistribution implements TimedTask {
+public final class SecretDistribution {
     private static final Logger LOG = LoggerFactory.getLogger(SecretDistribution.class);
 
     /** How long connect requests wait for a decision. It normally takes a few round trips, and a stalled member must not keep clients out. */
@@ -162,7 +161,6 @@ public final class SecretDistribution implements TimedTask {
         return rollback.status();
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis >= holdEndMillis) {
             holdEndMillis = Long.MAX_VALUE;
@@ -172,7 +170,6 @@ public final class SecretDistribution implements TimedTask {
         rollback.run(nowMillis);
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return Math.min(
                 Math.min(holdEndMillis, stored.nextDeadlineMillis(nowMillis)),

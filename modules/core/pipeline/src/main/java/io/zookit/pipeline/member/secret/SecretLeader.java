@@ -1,11 +1,10 @@
 package io.zookit.pipeline.member.secret;
 
+import io.zookit.model.Zxid;
 import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.model.Zxid;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.SecretCoordinator;
 import io.zookit.session.SecretCoordinator.Decision;
 import io.zookit.session.SecretCoordinator.Members;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-final class SecretLeader implements TimedTask {
+final class SecretLeader {
     private final MemberContext server;
     private final MemberAttributes attributes;
     private final ConfigNodeUpdater membership;
@@ -106,7 +105,6 @@ final class SecretLeader implements TimedTask {
                 .anyMatch(session -> SessionIds.tagOf(session.id()) == tag);
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nextDeadlineMillis(nowMillis) > nowMillis) {
             return;
@@ -119,7 +117,6 @@ final class SecretLeader implements TimedTask {
         decide();
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         if (!server.role().leads()) {
             return Long.MAX_VALUE;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.zookit.integrity.StoredValues;
 import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.StateTaskQueue;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsembleSecret;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class StoredSecret implements TimedTask {
+public final class StoredSecret {
     private static final String KEY = StoredValue.SESSION_SECRET.key();
     private static final int RETRY_MILLIS = 1_000;
 
@@ -90,14 +89,12 @@ public final class StoredSecret implements TimedTask {
         retryMillis = clock.monotonicMillis() + RETRY_MILLIS;
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis >= retryMillis && latest != null) {
             save(latest, onDurable);
         }
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         return retryMillis;
     }

@@ -1,8 +1,8 @@
 package io.zookit.pipeline.member.session;
 
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.Txn;
 import io.zookit.pipeline.connection.ConnectionProtocol;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.wire.ConnectRequest;
 

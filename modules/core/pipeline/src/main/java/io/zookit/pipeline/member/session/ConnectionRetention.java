@@ -1,10 +1,5 @@
 package io.zookit.pipeline.member.session;
 
-import io.zookit.pipeline.member.forward.RequestForwarder;
-import io.zookit.pipeline.member.state.EnsembleOptions;
-import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.member.state.MoveLog;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.operation.Request;
@@ -12,10 +7,14 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.member.forward.RequestForwarder;
+import io.zookit.pipeline.member.state.EnsembleOptions;
+import io.zookit.pipeline.member.state.MemberContext;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveLog;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.Role;
 import java.util.List;
@@ -47,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class ConnectionRetention implements TimedTask {
+public final class ConnectionRetention {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionRetention.class);
 
     /**
@@ -287,7 +286,6 @@ public final class ConnectionRetention implements TimedTask {
     }
 
     /** Disconnects the clients whose wait has timed out. */
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextDeadlineMillis(nowMillis)) {
             return;
@@ -318,7 +316,6 @@ public final class ConnectionRetention implements TimedTask {
         return Math.max(localMillis, outageShared ? session.timeoutMillis() / 2 : 0);
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         if (wait == Wait.NONE) {
             return Long.MAX_VALUE;

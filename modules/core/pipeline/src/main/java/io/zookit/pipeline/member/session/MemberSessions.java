@@ -1,12 +1,5 @@
 package io.zookit.pipeline.member.session;
 
-import io.zookit.pipeline.member.forward.RequestForwarder;
-import io.zookit.pipeline.member.state.EnsembleOptions;
-import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.member.state.MoveRecords;
-import io.zookit.pipeline.member.state.SessionMove;
-import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
@@ -16,6 +9,13 @@ import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
+import io.zookit.pipeline.member.forward.RequestForwarder;
+import io.zookit.pipeline.member.state.EnsembleOptions;
+import io.zookit.pipeline.member.state.MemberContext;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.SessionMove;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.pipeline.session.ConnectResponder;
 import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.pipeline.session.PendingConnects.Connect;

@@ -2,15 +2,14 @@ package io.zookit.pipeline.member.session;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.zookit.pipeline.member.state.MemberChannel;
-import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.member.state.MemberRole;
 import io.zookit.model.OpCode;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.member.state.MemberChannel;
+import io.zookit.pipeline.member.state.MemberContext;
+import io.zookit.pipeline.member.state.MemberRole;
 import io.zookit.pipeline.session.SessionTracker;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.LeaseMessages;
@@ -31,7 +30,7 @@ import java.util.Set;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class SessionLeases implements SessionTracker.ActivityListener, TimedTask {
+public final class SessionLeases implements SessionTracker.ActivityListener {
     /**
      * The maximum interval between renewal batches. Activity is reported after 1/16 of the session timeout or after
      * this interval, whichever is shorter.
@@ -111,7 +110,6 @@ public final class SessionLeases implements SessionTracker.ActivityListener, Tim
     }
 
     /** Sends the renewals that are due. */
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextDeadlineMillis(nowMillis)) {
             return;
@@ -178,7 +176,6 @@ public final class SessionLeases implements SessionTracker.ActivityListener, Tim
         return oldest != null && server.clock().monotonicMillis() - oldest >= OVERDUE_MILLIS;
     }
 
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         // An urgent renewal is due at once, unless a batch is in flight: the time of the last batch has passed.
         return urgent && batchesInFlight.isEmpty() ? lastBatchMillis : dueMillis;

@@ -1,17 +1,17 @@
 package io.zookit.pipeline.member.session;
 
-import io.zookit.pipeline.member.state.MemberContext;
-import io.zookit.pipeline.member.state.MemberRole;
-import io.zookit.pipeline.member.state.MoveLog;
-import io.zookit.pipeline.member.state.MoveRecords;
-import io.zookit.pipeline.member.state.SessionMove;
-import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.connection.PendingTxn;
+import io.zookit.pipeline.member.state.MemberContext;
+import io.zookit.pipeline.member.state.MemberRole;
+import io.zookit.pipeline.member.state.MoveLog;
+import io.zookit.pipeline.member.state.MoveRecords;
+import io.zookit.pipeline.member.state.SessionMove;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
 import io.zookit.pipeline.stage.reply.ReplyStage;

@@ -1,5 +1,12 @@
 package io.zookit.pipeline.member.write;
 
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
+import io.zookit.model.OpCode;
+import io.zookit.operation.Operation;
+import io.zookit.operation.Operations;
+import io.zookit.operation.Request;
+import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.member.session.SessionOwners;
 import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.member.state.MemberRole;
@@ -11,13 +18,6 @@ import io.zookit.pipeline.member.write.LearnerRequest.Move;
 import io.zookit.pipeline.member.write.LearnerRequest.Revalidation;
 import io.zookit.pipeline.member.write.LearnerRequest.Sync;
 import io.zookit.pipeline.member.write.LearnerRequest.Write;
-import io.zookit.model.ErrorCode;
-import io.zookit.model.Id;
-import io.zookit.model.OpCode;
-import io.zookit.operation.Operation;
-import io.zookit.operation.Operations;
-import io.zookit.operation.Request;
-import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.stage.prepare.PrepareStage;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;

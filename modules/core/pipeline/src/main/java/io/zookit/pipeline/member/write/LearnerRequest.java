@@ -1,7 +1,7 @@
 package io.zookit.pipeline.member.write;
 
-import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.model.ErrorCode;
+import io.zookit.pipeline.member.state.SessionMove;
 import io.zookit.spi.consensus.ForwardedRequest;
 
 /** A request of a learner that waits for its turn at the leader. Each {@code learner} identifies the link on which it arrived. */

@@ -6,7 +6,6 @@ import io.zookit.operation.DataLimit;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.tree.HeapLayout;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class HeapMonitor implements TimedTask, MetricRegistry.Source {
+public final class HeapMonitor implements MetricRegistry.Source {
     private static final Logger LOG = LoggerFactory.getLogger(HeapMonitor.class);
 
     private static final int CHECK_INTERVAL_MILLIS = 50;
@@ -80,7 +79,6 @@ public final class HeapMonitor implements TimedTask, MetricRegistry.Source {
         return Math.max(0, heap.dataBytes() - heap.withheldBytes(demandBytes) - usedBytes());
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextCheckMillis) {
             return;

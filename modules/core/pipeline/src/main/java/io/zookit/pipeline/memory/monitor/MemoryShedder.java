@@ -6,7 +6,6 @@ import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.memory.MemoryAccount;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.watch.WatchTable;
 import java.util.Collection;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class MemoryShedder implements TimedTask {
+public final class MemoryShedder {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryShedder.class);
 
@@ -72,7 +71,6 @@ public final class MemoryShedder implements TimedTask {
         this.limits = limits;
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextCheckMillis) {
             return;

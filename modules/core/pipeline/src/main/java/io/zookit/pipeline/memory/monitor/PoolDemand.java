@@ -5,7 +5,6 @@ import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnHistory;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.MemoryBudget;
 import java.util.function.LongConsumer;
 
@@ -17,7 +16,7 @@ import java.util.function.LongConsumer;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class PoolDemand implements TimedTask {
+public final class PoolDemand {
     private static final int CHECK_INTERVAL_MILLIS = 50;
 
     private static final int PERIOD_MILLIS_MIN = 30_000;
@@ -61,7 +60,6 @@ public final class PoolDemand implements TimedTask {
         report(previousPeakBytes);
     }
 
-    @Override
     public void run(long nowMillis) {
         if (nowMillis < nextCheckMillis) {
             return;

@@ -3,7 +3,6 @@ package io.zookit.pipeline.stage.accept;
 import io.zookit.monitoring.metrics.Counter;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.thread.TimedTask;
 import java.util.LinkedHashSet;
 import java.util.Queue;
 import java.util.Set;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class HandshakeTimeouts implements TimedTask {
+public final class HandshakeTimeouts {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeTimeouts.class);
 
     private final Queue<ClientConnection> accepted;
@@ -44,7 +43,6 @@ public final class HandshakeTimeouts implements TimedTask {
         this.expired = metrics.counter("sessionless_connections_expired");
     }
 
-    @Override
     public void run(long nowMillis) {
         ClientConnection oldest;
         while ((oldest = oldest()) != null) {
@@ -63,7 +61,6 @@ public final class HandshakeTimeouts implements TimedTask {
     }
 
     /** Returns when the oldest connection times out, or {@link Long#MAX_VALUE} if there is none. */
-    @Override
     public long nextDeadlineMillis(long nowMillis) {
         ClientConnection oldest = oldest();
         return oldest == null ? Long.MAX_VALUE : oldest.acceptedMillis() + timeoutMillis;

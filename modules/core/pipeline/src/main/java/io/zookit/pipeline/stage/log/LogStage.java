@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * the server apply those transactions and propose new ones, which need free slots. By itself, the Disruptor would
  * release the slots only at the end of a batch, which may span several syncs.
  *
- * <p>An exception stops the server (see {@link io.zookit.pipeline.RequestPipeline.StopOnLogFailure}), because nothing may be acknowledged after a failed write.
+ * <p>An exception stops the server (see {@link io.zookit.pipeline.LogThread}), because nothing may be acknowledged after a failed write.
  */
 public final class LogStage implements EventHandler<LogEvent> {
     /** A batch that reaches this size is synced early, to bound response latency. */

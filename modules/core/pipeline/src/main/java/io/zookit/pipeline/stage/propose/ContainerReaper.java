@@ -8,7 +8,6 @@ import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
 import io.zookit.tree.PendingZnode;
 import java.util.ArrayDeque;
@@ -24,7 +23,7 @@ import java.util.List;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class ContainerReaper implements TimedTask {
+public final class ContainerReaper {
     /** The maximum number of znodes inspected per cycle. */
     private static final int SCANNED_PER_CYCLE = 1_000;
     /** The number of znodes awaiting deletion at which the scan pauses. */
@@ -74,7 +73,6 @@ public final class ContainerReaper implements TimedTask {
     }
 
     /** Runs the part of the scan and the deletions that are due. */
-    @Override
     public void run(long millis) {
         if (!role.leads()) {
             return;
@@ -169,7 +167,6 @@ public final class ContainerReaper implements TimedTask {
      * it has none. Deletions that wait for credits are not included, because the commit that returns a credit triggers
      * a cycle.
      */
-    @Override
     public long nextDeadlineMillis(long millis) {
         if (!role.leads()) {
             return Long.MAX_VALUE;

@@ -2,9 +2,9 @@ package io.zookit.pipeline.member.digest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import org.junit.jupiter.api.Test;

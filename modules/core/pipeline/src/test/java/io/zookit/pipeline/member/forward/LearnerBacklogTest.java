@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.MemberFixture;
-import io.zookit.pipeline.member.MemberFixture.Client;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.operation.Request;
+import io.zookit.pipeline.member.MemberFixture;
+import io.zookit.pipeline.member.MemberFixture.Client;
 import io.zookit.spi.consensus.Role;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package io.zookit.pipeline.member.forward;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.MemberFixture;
-import io.zookit.pipeline.member.MemberFixture.Client;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.pipeline.member.MemberFixture;
+import io.zookit.pipeline.member.MemberFixture.Client;
 import io.zookit.spi.consensus.Role;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.ReplyHeader;

@@ -2,13 +2,13 @@ package io.zookit.pipeline.member.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
 import io.zookit.operation.Caller;
+import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.tree.Znode;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.JuteWriter;

@@ -3,12 +3,12 @@ package io.zookit.pipeline.member.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.pipeline.member.MemberFixture;
-import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.operation.DataLimit;
+import io.zookit.pipeline.member.MemberFixture;
+import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.MemberReport;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ReplicaEvent;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class StateReloaderTest {
     private final MemberFixture fixture = new MemberFixture();
-    private final EnsembleReplica replica = fixture.member;
+    private final EnsembleReplica replica = fixture.member.replica();
 
     @Test
     void aTruncationThatKeepsTheStateCausesASnapshot() {

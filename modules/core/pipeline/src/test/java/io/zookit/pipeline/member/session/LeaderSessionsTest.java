@@ -4,9 +4,9 @@ import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.pipeline.member.MemberFixture.Client;
-import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.Role;
 import java.util.Objects;

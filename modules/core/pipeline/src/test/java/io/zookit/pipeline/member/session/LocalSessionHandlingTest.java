@@ -11,14 +11,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.MemberFixture;
-import io.zookit.pipeline.member.MemberFixture.Client;
-import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.operation.Request;
+import io.zookit.pipeline.member.MemberFixture;
+import io.zookit.pipeline.member.MemberFixture.Client;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;

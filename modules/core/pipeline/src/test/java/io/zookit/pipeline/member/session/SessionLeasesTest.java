@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.pipeline.member.MemberFixture;
-import io.zookit.pipeline.member.MemberFixture.Client;
 import io.zookit.model.OpCode;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.member.MemberFixture;
+import io.zookit.pipeline.member.MemberFixture.Client;
 import io.zookit.session.SessionEvent;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;

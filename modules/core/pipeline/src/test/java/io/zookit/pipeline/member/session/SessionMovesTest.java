@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.MemberFixture;
-import io.zookit.pipeline.member.MemberFixture.Client;
-import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.member.MemberFixture;
+import io.zookit.pipeline.member.MemberFixture.Client;
+import io.zookit.pipeline.member.state.MoveRecords;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;

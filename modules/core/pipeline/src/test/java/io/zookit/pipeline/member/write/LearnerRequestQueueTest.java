@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
-import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.pipeline.connection.PendingTxn;
+import io.zookit.pipeline.member.MemberFixture;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.ForwardedRequest;
