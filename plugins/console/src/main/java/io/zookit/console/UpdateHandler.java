@@ -11,7 +11,6 @@ import io.zookit.model.Utf8;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.ZnodeRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

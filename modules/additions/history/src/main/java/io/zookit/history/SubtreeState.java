@@ -107,14 +107,23 @@ final class SubtreeState implements StateSink {
             }
             case Txn.SetData set -> before == null ? null : setData(header, set, before);
             case Txn.SetAcl set -> before == null ? null : setAcl(set, before);
-            case Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> throw new IllegalArgumentException("not a write: " + write.type());
+            case Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ ->
+                throw new IllegalArgumentException("not a write: " + write.type());
         };
     }
 
     private PastZnode setData(TxnHeader header, Txn.SetData set, PastZnode before) {
         PersistedStat old = before.stat();
         PersistedStat stat = new PersistedStat(
-                old.czxid(), header.zxid(), old.ctime(), header.timeMillis(), set.version(), old.cversion(), old.aversion(), old.ephemeralOwner(), old.pzxid());
+                old.czxid(),
+                header.zxid(),
+                old.ctime(),
+                header.timeMillis(),
+                set.version(),
+                old.cversion(),
+                old.aversion(),
+                old.ephemeralOwner(),
+                old.pzxid());
         return put(new PastZnode(before.path(), set.data(), before.acl(), stat));
     }
 

@@ -1,7 +1,5 @@
 package io.zookit.history;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -12,6 +10,8 @@ import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes log records, and extracts the create, delete, setData and setACL operations that took effect. */
 final class Writes {

@@ -1,8 +1,8 @@
 package io.zookit.client;
 
-import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.RequestEncoder;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

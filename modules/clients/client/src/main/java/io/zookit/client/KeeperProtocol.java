@@ -1,10 +1,10 @@
 package io.zookit.client;
 
-import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.WireFormatException;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,9 +1,7 @@
 package io.zookit.health;
 
-import java.net.Inet6Address;
 import io.zookit.model.Zxid;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.Inet6Address;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;

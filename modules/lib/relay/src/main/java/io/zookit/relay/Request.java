@@ -1,10 +1,10 @@
 package io.zookit.relay;
 
-import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
@@ -88,7 +88,8 @@ record Request(
                         KeeperOpCodes.LIST_WITH_DATA,
                         KeeperOpCodes.LIST_RECURSIVE,
                         ChangesRequest.NUMBER -> Kind.READ;
-                case KeeperOpCodes.CREATE_IF_NOT_EXISTS, KeeperOpCodes.REMOVE_RECURSIVE, KeeperOpCodes.TRY_REMOVE -> Kind.WRITE;
+                case KeeperOpCodes.CREATE_IF_NOT_EXISTS, KeeperOpCodes.REMOVE_RECURSIVE, KeeperOpCodes.TRY_REMOVE ->
+                    Kind.WRITE;
                 default -> Kind.UNKNOWN;
             };
         }

@@ -1,6 +1,5 @@
 package io.zookit.relay;
 
-import io.zookit.wire.KeeperOpCodes;
 import static io.zookit.relay.WatchSet.CHILD;
 import static io.zookit.relay.WatchSet.DATA;
 import static io.zookit.relay.WatchSet.PERSISTENT;
@@ -9,6 +8,7 @@ import static io.zookit.relay.WatchSet.RECURSIVE;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.WireFormatException;
 
 /** Derives from completed reads which watches the member has set or removed. */

@@ -1,6 +1,5 @@
 package io.zookit.relay;
 
-import io.zookit.wire.KeeperOpCodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.RetainedCredentials;

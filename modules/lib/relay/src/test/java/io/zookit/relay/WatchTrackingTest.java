@@ -1,11 +1,11 @@
 package io.zookit.relay;
 
-import io.zookit.wire.KeeperOpCodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.Xid;
@@ -96,7 +96,8 @@ class WatchTrackingTest extends RelayFixture {
         part(OpCode.GET_CHILDREN, "/list", true).returns(0, 2, "a", "b");
         part(OpCode.GET_CHILDREN2, "/list2", true).returns(0, 1, "a", STAT);
         part(KeeperOpCodes.FILTERED_LIST, "/filtered", true, false).returns(0, 0, STAT);
-        part(KeeperOpCodes.LIST_WITH_DATA, "/full", true, false, true, true).returns(0, 1, "a", STAT, 1, STAT, 1, "value");
+        part(KeeperOpCodes.LIST_WITH_DATA, "/full", true, false, true, true)
+                .returns(0, 1, "a", STAT, 1, STAT, 1, "value");
         part(KeeperOpCodes.LIST_RECURSIVE, "/tree", 100).returns(0, 1, "/tree/a");
         part(KeeperOpCodes.CHECK_NOT_EXISTS, "/absent", -1).returns(0);
         part(KeeperOpCodes.CHECK_STAT, "/stat", -1, STAT).returns(0);

@@ -1,8 +1,8 @@
 package io.zookit.subtree;
 
-import io.zookit.wire.KeeperOpCodes;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
+import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.RequestEncoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -77,10 +77,12 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
 
     private static ZnodeRequest of(Write write) {
         return switch (write) {
-            case Write.Create create -> new ZnodeRequest(
-                    RequestEncoder.createOperation(create.mode()),
-                    create.path(),
-                    RequestEncoder.create(create.path(), create.data(), create.acl(), create.mode(), create.ttlMillis()));
+            case Write.Create create ->
+                new ZnodeRequest(
+                        RequestEncoder.createOperation(create.mode()),
+                        create.path(),
+                        RequestEncoder.create(
+                                create.path(), create.data(), create.acl(), create.mode(), create.ttlMillis()));
             case Write.SetData set -> setData(set.path(), set.data(), set.version());
             case Write.SetAcl set -> setAcl(set.path(), set.acl(), set.aversion());
             case Write.Delete(String path, int version) -> delete(path, version);

@@ -24,7 +24,8 @@ public final class ClientWrites {
 
     private static boolean isWrite(Txn txn) {
         return switch (txn) {
-            case Txn.Multi multi -> !multi.isRejected() && multi.parts().stream().anyMatch(ClientWrites::isWrite);
+            case Txn.Multi multi ->
+                !multi.isRejected() && multi.parts().stream().anyMatch(ClientWrites::isWrite);
             case Txn.Create _ -> true;
             case Txn.Delete delete -> delete.type() == OpCode.DELETE;
             case Txn.SetAcl set -> !set.path().equals(ZnodePath.CONFIG);

@@ -86,7 +86,8 @@ public final class ClientZnodeSession implements ZnodeSession {
                     transaction.stream().map(ClientZnodeSession::change).toList());
         }
         return switch (transaction.getFirst()) {
-            case Write.Create create -> client.create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
+            case Write.Create create ->
+                client.create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
             case Write.SetData set -> client.set(set.path(), set.data(), set.version());
             case Write.SetAcl set -> client.setAccessList(set.path(), set.acl(), set.aversion());
             case Write.Delete(String path, int version) -> client.delete(path, version);
@@ -96,7 +97,8 @@ public final class ClientZnodeSession implements ZnodeSession {
 
     private static Change change(Write write) {
         return switch (write) {
-            case Write.Create create -> new Change.Create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
+            case Write.Create create ->
+                new Change.Create(create.path(), create.data(), create.mode(), create.acl(), create.ttlMillis());
             case Write.SetData set -> new Change.SetData(set.path(), set.data(), set.version());
             case Write.Delete(String path, int version) -> new Change.Delete(path, version);
             case Write.Check(String path, int version) -> new Change.Check(path, version);

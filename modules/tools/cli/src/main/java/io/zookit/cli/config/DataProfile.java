@@ -74,7 +74,8 @@ final class DataProfile implements BlockContent {
 
     private void add(Txn txn) {
         switch (txn) {
-            case Txn.Create create -> add(create.path(), create.data() == null ? 0 : create.data().length, create.acl());
+            case Txn.Create create ->
+                add(create.path(), create.data() == null ? 0 : create.data().length, create.acl());
             case Txn.SetData set -> add(set.path(), set.data() == null ? 0 : set.data().length, List.of());
             case Txn.SetAcl set -> add(set.path(), 0, set.acl());
             case Txn.Multi multi -> multi.parts().forEach(this::add);
