@@ -139,8 +139,10 @@ record EditedEntries(
     @Nullable
     Obstacle obstacle(Set<Long> pending, Set<Long> restarted) {
         String entries = "the server.N entries of server " + source;
-        String fullRestart = " Stop all members, and start those that remain. To give up the edit instead, restore "
-                + entries + ", and restart it.";
+        // With these entries, the source may not follow the leader. If it is the only member that remains, its missed
+        // writes would be lost.
+        String fullRestart = " Restart server " + source + " with its previous entries, so that it misses no write."
+                + " Once it serves, stop all members as in \"Edit the configured membership\" in docs/operate/membership.md.";
         List<Long> lost = previous.voters().stream()
                 .filter(id -> !edited.voters().contains(id))
                 .toList();

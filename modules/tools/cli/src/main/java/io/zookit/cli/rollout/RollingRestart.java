@@ -92,6 +92,10 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
 
     private EnsembleStatus statusUnlessInterrupted() {
         EnsembleStatus status = status();
+        if (status.splitBrain()) {
+            // It does not end by itself, and one side's writes will be lost.
+            stopAt(new Obstacle(describe(status), Set.of()));
+        }
         if (status.faultTolerance() != null) {
             skipped.addAll(remaining);
             pending(status).forEach(skipped::remove);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.common.ToolException;
 import io.zookit.health.MemberState;
+import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -158,6 +159,19 @@ class RollingRestartTest {
     }
 
     @Test
+    void aSplitBrainStopsTheRolloutAtOnceAndForGood() {
+        members.edit("2 4 5");
+        command(id -> {
+            members.start(id);
+            members.sides = List.of(List.of(new Endpoint("zk2", 1)), List.of(new Endpoint("zk1", 1)));
+        });
+        assertFalse(roll());
+        assertEquals(0, members.nowMillis());
+        assertTrue(members.printed.contains("Stopped: Summary."), members.printed::toString);
+        assertFalse(members.printed.toString().contains("To continue"));
+    }
+
+    @Test
     void withoutASuperuserTheMembersAreRestartedUndrained() {
         members.isSuperuser = false;
         assertTrue(roll());
@@ -262,6 +276,8 @@ class RollingRestartTest {
         assertFalse(roll());
         assertActions("drain 2, restart zk2");
         assertPrinted(reason);
+        assertPrinted(
+                "Restart server 2 with its previous entries, so that it misses no write. Once it serves, stop all");
         assertFalse(members.printed.toString().contains("To continue"));
         assertFalse(roll(3L));
         assertActions("");

@@ -52,6 +52,7 @@ final class SimulatedMembers implements RollingRestart.Members {
     long leader = 1;
     int interruptions;
     boolean isSuperuser = true;
+    List<List<Endpoint>> sides = List.of();
 
     /** Release 1.4.0 reports no instance id. */
     boolean reportsInstances = true;
@@ -143,7 +144,7 @@ final class SimulatedMembers implements RollingRestart.Members {
 
     private EnsembleStatus status(List<Member> members, Integer tolerance) {
         return new EnsembleStatus(
-                now, Health.DEGRADED, "Summary.", null, config(), tolerance, List.of(), members, List.of(), List.of());
+                now, Health.DEGRADED, "Summary.", null, config(), tolerance, List.of(), members, List.of(), sides);
     }
 
     private Member member(long id) {
