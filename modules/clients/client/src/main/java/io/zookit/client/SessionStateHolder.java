@@ -56,6 +56,6 @@ final class SessionStateHolder {
         callbacks.complete(call.failed(
                 isRefused ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED,
                 mayHaveHappened,
-                "The session has ended: " + state + (isRefused ? ", " + refusal : "")));
+                isRefused ? "Authentication failed: " + refusal : "The session has ended: " + state));
     }
 }

@@ -152,7 +152,7 @@ public final class Backup {
         }
     }
 
-    /** Fails the attempt when the connection is lost. */
+    /** Fails the attempt when the connection is lost. After a failed authentication, the requests fail and report its cause. */
     private static final class ConnectionWatcher {
         private final CompletableFuture<BackupSummary> result;
         private boolean wasConnected;
@@ -162,11 +162,9 @@ public final class Backup {
         }
 
         void changed(SessionState state) {
-            if (state == SessionState.AUTH_FAILED) {
-                result.completeExceptionally(new BackupException(ConnectionSettings.REFUSED));
-            } else if (state == SessionState.CONNECTED) {
+            if (state == SessionState.CONNECTED) {
                 wasConnected = true;
-            } else if (wasConnected) {
+            } else if (wasConnected && state != SessionState.AUTH_FAILED) {
                 result.completeExceptionally(new ConnectionLostException());
             }
         }

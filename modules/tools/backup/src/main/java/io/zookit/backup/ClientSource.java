@@ -140,6 +140,7 @@ final class ClientSource implements BackupSource {
                     case NO_AUTH ->
                         what
                                 + ": permission denied by an ACL or an authorization policy. Use the credentials of the superuser (--auth) or of a user with READ permission.";
+                    case AUTH_FAILED -> message;
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH -> ConnectionSettings.REQUIRED;
                     case UNIMPLEMENTED, MARSHALLING_ERROR ->
                         what + ": the server rejected a request that backups need: " + code

@@ -31,7 +31,6 @@ public record ConnectionSettings(
     /** The environment variable for credentials, which keeps them out of the process list. */
     public static final String AUTH_VARIABLE = "ZK_AUTH";
 
-    static final String REFUSED = "Authentication failed: the server rejected the credentials.";
     /** The reason why a server with {@code enforce.auth.enabled} closes the session. */
     static final String REQUIRED = "The server requires authentication. Provide credentials for a scheme in its"
             + " enforce.auth.schemes (--auth, ZK_AUTH or --token-file), a SASL login or a client certificate.";

@@ -36,7 +36,7 @@ public final class RestoreTarget {
         String hint = failure.mayHaveHappened() ? " A request may have exceeded the server's jute.maxbuffer. " : " ";
         return new BackupException(
                 switch (failure.code()) {
-                    case AUTH_FAILED -> ConnectionSettings.REFUSED;
+                    case AUTH_FAILED -> String.valueOf(failure.getMessage());
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH -> ConnectionSettings.REQUIRED;
                     default -> connection.servers() + ": " + failure.getMessage() + hint + advice;
                 },

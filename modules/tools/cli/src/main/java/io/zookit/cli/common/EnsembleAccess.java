@@ -16,7 +16,6 @@ import io.zookit.health.StatusCollector;
 import io.zookit.health.StatusQuery;
 import io.zookit.health.WriteCheck;
 import io.zookit.kernel.NamedThreads;
-import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.Endpoint;
 import java.nio.charset.StandardCharsets;
@@ -77,6 +76,13 @@ public final class EnsembleAccess {
     /** Returns the addresses that the user has given. */
     public List<Endpoint> servers() {
         return servers;
+    }
+
+    /** Returns whether the user has given a password for the superuser. A server accepts a wrong one too, as that of an ordinary user. */
+    public boolean claimsSuperuser() {
+        return connection.credentials().stream()
+                .anyMatch(given ->
+                        given.scheme().equals("digest") && given.secret().startsWith("super:"));
     }
 
     /** Returns whether the connections use TLS. */
@@ -274,7 +280,7 @@ public final class EnsembleAccess {
             if (failure.mayHaveHappened()) {
                 return false;
             }
-            ToolException refused = refusal(explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+            ToolException refused = refusal(explain(failure).orElse(String.valueOf(failure.getMessage())));
             refused.initCause(failure);
             throw refused;
         } catch (IllegalStateException failure) {
@@ -282,13 +288,13 @@ public final class EnsembleAccess {
         }
     }
 
-    public static Optional<String> explain(ErrorCode code) {
+    public static Optional<String> explain(ClientException failure) {
         return Optional.ofNullable(
-                switch (code) {
+                switch (failure.code()) {
                     case NO_AUTH ->
                         "Permission denied: this command requires write permission on " + ZnodePath.CONFIG
                                 + ", like reconfig, in its ACL and in any authorization policy. " + SUPERUSER_ADVICE;
-                    case AUTH_FAILED -> "Authentication failed: the server rejected the credentials.";
+                    case AUTH_FAILED -> Console.reason(failure) + ".";
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
                         "The server requires authentication. Provide credentials for a scheme in its enforce.auth.schemes.";
                     case RECONFIG_DISABLED -> "Reconfiguration is disabled. Set reconfigEnabled=true on all members.";

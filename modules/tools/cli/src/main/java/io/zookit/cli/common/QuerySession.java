@@ -65,7 +65,7 @@ public final class QuerySession implements ControlChannel, AutoCloseable {
 
     private static String explain(EnsembleAccess ensemble, Endpoint server, ClientException failure)
             throws InterruptedException {
-        Optional<String> known = EnsembleAccess.explain(failure.code());
+        Optional<String> known = EnsembleAccess.explain(failure);
         return known.isPresent()
                 ? known.get()
                 : "Cannot open a session with " + server + ", which takes a write. "
@@ -77,11 +77,12 @@ public final class QuerySession implements ControlChannel, AutoCloseable {
         return send(action, argument, payload, EnsembleAccess::explain);
     }
 
-    private JuteReader send(int action, long argument, byte[] payload, Function<ErrorCode, Optional<String>> reasons) {
+    private JuteReader send(
+            int action, long argument, byte[] payload, Function<ClientException, Optional<String>> reasons) {
         try {
             return JuteReader.of(Client.await(client.control(action, argument, payload)));
         } catch (ClientException failure) {
-            throw new ToolException(reasons.apply(failure.code()).orElse(Console.reason(failure) + "."));
+            throw new ToolException(reasons.apply(failure).orElse(Console.reason(failure) + "."));
         }
     }
 
@@ -91,10 +92,10 @@ public final class QuerySession implements ControlChannel, AutoCloseable {
                 action,
                 argument,
                 payload,
-                code -> code == ErrorCode.NO_AUTH
+                failure -> failure.code() == ErrorCode.NO_AUTH
                         ? Optional.of(
                                 "Permission denied: this command bypasses all ACLs. " + EnsembleAccess.SUPERUSER_ADVICE)
-                        : EnsembleAccess.explain(code)));
+                        : EnsembleAccess.explain(failure)));
     }
 
     /** Returns the ids of all members, starting with the connected one, or only the id that the user has chosen. */

@@ -5,7 +5,6 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.cli.ensemble.ReloadOutcome.State;
 import io.zookit.client.ClientException;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.model.ErrorCode;
 import io.zookit.model.ReloadReport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -43,9 +42,8 @@ final class EnsembleReload {
     }
 
     private static ReloadOutcome refused(Member member, boolean dryRun, ClientException refusal) {
-        ErrorCode code = refusal.code();
-        String reason = EnsembleAccess.explain(code).orElse(String.valueOf(refusal.getMessage()));
-        return switch (code) {
+        String reason = EnsembleAccess.explain(refusal).orElse(String.valueOf(refusal.getMessage()));
+        return switch (refusal.code()) {
             case NO_AUTH, AUTH_FAILED, SESSION_CLOSED_REQUIRE_SASL_AUTH, THROTTLED_OP ->
                 ReloadOutcome.without(member.name(), State.REJECTED, reason);
             case UNIMPLEMENTED ->

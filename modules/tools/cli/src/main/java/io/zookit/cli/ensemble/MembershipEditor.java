@@ -300,7 +300,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             Client.await(client.set(ZnodePath.CONFIG, null, IMPOSSIBLE_VERSION));
         } catch (ClientException failure) {
             if (failure.code() != ErrorCode.BAD_VERSION) {
-                throw refusal(EnsembleAccess.explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+                throw refusal(EnsembleAccess.explain(failure).orElse(String.valueOf(failure.getMessage())));
             }
         }
         out.println("You may change the membership.");

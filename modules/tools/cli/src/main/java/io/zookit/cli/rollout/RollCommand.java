@@ -111,6 +111,11 @@ public final class RollCommand extends EnsembleCommand {
                 return true;
             } catch (ToolException failure) {
                 if (failure.getCause() instanceof ClientException refused && refused.code() == ErrorCode.NO_AUTH) {
+                    if (ensemble.claimsSuperuser()) {
+                        throw EnsembleAccess.refusal(
+                                member.name()
+                                        + " does not accept the superuser's password. Correct it, or omit it to restart the members undrained.");
+                    }
                     return false;
                 }
                 throw failure;
