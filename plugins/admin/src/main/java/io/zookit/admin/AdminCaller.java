@@ -1,8 +1,10 @@
 package io.zookit.admin;
 
 import io.zookit.spi.metrics.CallerAccess;
+import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.spi.transport.PeerFacts;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +41,18 @@ record AdminCaller(PeerFacts client, String scheme, String secret) {
                 .map(found -> new AdminCaller(found, parts[0], parts.length < 2 ? "" : parts[1]));
     }
 
-    /** Returns the caller's address and certificates, or empty if the forwarded address is invalid. */
+    /**
+     * Returns the caller's addresses and certificates, or empty if the forwarded address is invalid. The caller of a proxy has connected to an
+     * unknown address, so it never counts as {@linkplain PeerFacts#isOnLoopback local}.
+     */
     static Optional<PeerFacts> client(PeerFacts peer, Map<String, String> headers, boolean behindProxy) {
-        return behindProxy ? ForwardedFor.client(peer, headers) : Optional.of(peer);
+        PeerFacts caller = peer.localAddress().getAddress().isLoopbackAddress() && !PageRequest.isLocal(peer, headers)
+                ? new PeerFacts(
+                        peer.remoteAddress(),
+                        new InetSocketAddress(peer.localAddress().getPort()),
+                        peer.certificates())
+                : peer;
+        return behindProxy ? ForwardedFor.client(caller, headers) : Optional.of(caller);
     }
 
     byte[] credentials() {

@@ -4,7 +4,6 @@ import io.zookit.http.PluginPort;
 import io.zookit.spi.management.ManagementPlugin;
 import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
-import io.zookit.spi.transport.PeerFacts;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -62,19 +61,10 @@ final class AdminServer implements ManagementPlugin {
                 path));
         port.open(
                 new PluginPort.Offer("admin commands", path, REMEDY),
-                request -> remoteProbes && !isOnLoopback(request.client())
+                request -> remoteProbes && !request.client().isOnLoopback()
                         ? pages.answerProbe(request)
                         : pages.answer(request),
                 pages::isBulk);
-    }
-
-    /**
-     * Returns whether both ends of a connection are loopback addresses. A proxy on the same host may connect from loopback, but then uses another
-     * address of the port.
-     */
-    private static boolean isOnLoopback(PeerFacts client) {
-        return client.remoteAddress().getAddress().isLoopbackAddress()
-                && client.localAddress().getAddress().isLoopbackAddress();
     }
 
     /**

@@ -32,9 +32,6 @@ final class WebSessions implements AutoCloseable {
     private static final int USERS_MAX = 64;
     private static final int GUESTS_MAX = 16;
     private static final int TOKEN_BYTES = 32;
-    /** Host names that no other site can own. This prevents a site from gaining guest access by DNS rebinding. */
-    private static final Pattern SAFE_HOST =
-            Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
     private final WatchedServer server;
     private final Users users;
@@ -90,7 +87,7 @@ final class WebSessions implements AutoCloseable {
         Optional<WebSession> visitor = user(request);
         WebSession removed = null;
         if (visitor.isEmpty()
-                && isGuest(request)
+                && PageRequest.isLocal(request.client(), request.headers())
                 && server.state()
                         .map(state -> state.guestAccess(request.client()).isPresent())
                         .orElse(true)) {
@@ -179,14 +176,6 @@ final class WebSessions implements AutoCloseable {
         List<WebSession> all = new ArrayList<>(guests.values());
         logins.values().forEach(login -> all.add(login.visitor()));
         return all;
-    }
-
-    private static boolean isGuest(PageRequest request) {
-        return request.client().remoteAddress().getAddress().isLoopbackAddress()
-                && SAFE_HOST.matcher(request.headers().getOrDefault("host", "")).matches()
-                // A request forwarded by a local proxy also arrives from loopback, but its client may be remote.
-                && !request.headers().containsKey("x-forwarded-for")
-                && !request.headers().containsKey("forwarded");
     }
 
     private WebSession guest(PeerFacts client) {

@@ -49,6 +49,9 @@ class RequiredCredentialsTest {
                 Config.parse("zoo.cfg", "dataDir=/data\n" + lines.replace(' ', '\n'), Map.of()));
         assertEquals(local, required.admits(from("127.0.0.1"), ANY_PASSWORD));
         assertEquals(remote, required.admits(from("192.0.2.7"), ANY_PASSWORD));
+        PeerFacts sidecar =
+                new PeerFacts(new InetSocketAddress("127.0.0.6", 1), new InetSocketAddress("192.0.2.1", 1), List.of());
+        assertEquals(remote, required.admits(sidecar, ANY_PASSWORD));
         assertEquals(!remote || lines.endsWith("=digest"), required.isEnforced());
         assertTrue(required.admits(from("192.0.2.7"), List.of(new Id("super", ""))));
     }

@@ -3,6 +3,7 @@ package io.zookit.spi.metrics;
 import io.zookit.spi.transport.PeerFacts;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * An HTTP request for one of the {@link PluginPages}. The HTTP server has already checked the request against its size
@@ -23,4 +24,19 @@ public record PageRequest(
         Map<String, String> headers,
         PeerFacts client,
         boolean encrypted,
-        InputStream body) {}
+        InputStream body) {
+    /** Host names that neither a proxy nor another site can own, even by DNS rebinding. */
+    private static final Pattern LOCAL_HOST =
+            Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
+
+    /**
+     * Returns whether an HTTP request originates on the server's machine. A request that a local proxy has forwarded also arrives on loopback, but
+     * has a forwarding header or the proxy's host name.
+     */
+    public static boolean isLocal(PeerFacts client, Map<String, String> headers) {
+        return client.isOnLoopback()
+                && LOCAL_HOST.matcher(headers.getOrDefault("host", "")).matches()
+                && !headers.containsKey("x-forwarded-for")
+                && !headers.containsKey("forwarded");
+    }
+}

@@ -13,4 +13,13 @@ import java.util.List;
  *     empty without TLS or without a client certificate
  */
 public record PeerFacts(
-        InetSocketAddress remoteAddress, InetSocketAddress localAddress, List<X509Certificate> certificates) {}
+        InetSocketAddress remoteAddress, InetSocketAddress localAddress, List<X509Certificate> certificates) {
+    /**
+     * Returns whether both ends of the connection are loopback addresses. A proxy on the same host may connect from loopback, but to another
+     * address.
+     */
+    public boolean isOnLoopback() {
+        return remoteAddress.getAddress().isLoopbackAddress()
+                && localAddress.getAddress().isLoopbackAddress();
+    }
+}

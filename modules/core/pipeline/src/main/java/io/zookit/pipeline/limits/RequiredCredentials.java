@@ -54,7 +54,7 @@ public record RequiredCredentials(Set<String> schemes, Certificate certificate) 
     private boolean needsCertificate(PeerFacts caller) {
         return switch (certificate) {
             case OPTIONAL -> false;
-            case REMOTE_CLIENTS -> !caller.remoteAddress().getAddress().isLoopbackAddress();
+            case REMOTE_CLIENTS -> !caller.isOnLoopback();
             case ALL_CLIENTS -> true;
         };
     }
