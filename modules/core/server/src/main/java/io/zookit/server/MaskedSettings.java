@@ -42,9 +42,13 @@ record MaskedSettings(Predicate<String> isPublicKey) {
                 .map(MaskedSettings::withoutNames));
     }
 
+    /** Also hides the label in a key, which usually repeats the name, as in {@code limits.user.bob}. */
     private static ConfigEntry withoutNames(ConfigEntry entry) {
-        boolean hasName = !entry.value().isEmpty() && NAMING_KEYS.stream().anyMatch(key -> key.matches(entry.key()));
-        return hasName ? new ConfigEntry(entry.key(), "***", entry.origin()) : entry;
+        return NAMING_KEYS.stream()
+                .filter(key -> !entry.value().isEmpty() && key.matches(entry.key()))
+                .findFirst()
+                .map(key -> new ConfigEntry(key.key(), "***", entry.origin()))
+                .orElse(entry);
     }
 
     /** Returns a line for each entry, except those that the server sets itself. Users and paths are not masked, so this is only for operators. */
@@ -59,10 +63,8 @@ record MaskedSettings(Predicate<String> isPublicKey) {
         properties.forEach((name, value) -> {
             String key = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
             boolean isPublic = name.matches(KNOWN_PROPERTIES) || isPublicKey.test(key);
-            shown.put(
-                    name,
-                    withoutNames(new ConfigEntry(key, value, new Origin.SystemProperty(name)))
-                            .shownValue(isPublic));
+            ConfigEntry entry = withoutNames(new ConfigEntry(key, value, new Origin.SystemProperty(name)));
+            shown.put((name.startsWith(PREFIX) ? PREFIX : "") + entry.key(), entry.shownValue(isPublic));
         });
         return shown;
     }

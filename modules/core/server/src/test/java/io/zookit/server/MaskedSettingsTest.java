@@ -95,21 +95,22 @@ class MaskedSettingsTest {
         Map.of(
                         "superUser",
                         "carol",
-                        "superUser.2",
+                        "superUser.carol",
                         "carol",
                         "X509AuthenticationProvider.superUser",
                         "CN=carol",
-                        "gateway.trusted.1",
+                        "gateway.trusted.carol",
                         "x509:CN=carol",
-                        "limits.path.heavy",
+                        "limits.path.queue",
                         "100 /private/queue",
-                        "limits.user.heavy",
+                        "limits.user.carol",
                         "100 digest:carol")
                 .forEach((key, value) -> {
                     Config config = Config.parse("zoo.cfg", key + "=" + value, Map.of());
-                    assertEquals(key + "=***\n", masked.configuration(config));
+                    String shown = key.replace("superUser.carol", "superUser.*").replaceFirst("carol|queue", "N");
+                    assertEquals(shown + "=***\n", masked.configuration(config));
                     assertEquals(
-                            Map.of("zookeeper." + key, "***"), masked.properties(Map.of("zookeeper." + key, value)));
+                            Map.of("zookeeper." + shown, "***"), masked.properties(Map.of("zookeeper." + key, value)));
                     assertEquals(key + "=" + value + "\n", masked.lines(config.entries().stream()));
                 });
     }
