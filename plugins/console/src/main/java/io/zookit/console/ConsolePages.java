@@ -61,8 +61,8 @@ final class ConsolePages implements AutoCloseable {
         BulkPermit bulk = new BulkPermit();
         ZnodeHistory history = new ZnodeHistory(server);
         this.questions = new QueryHandler(visitors, new ServerTables(server), samples, history, kept, bulk);
-        this.changes =
-                new UpdateHandler(visitors, history, new ImportHandler(kept, bulk), kept.deletionPreviews(), bulk);
+        this.changes = new UpdateHandler(
+                visitors, users, history, new ImportHandler(kept, bulk), kept.deletionPreviews(), bulk);
     }
 
     /** Returns the response to use while the server is starting or stopping. */

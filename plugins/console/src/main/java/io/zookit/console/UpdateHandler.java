@@ -33,6 +33,7 @@ final class UpdateHandler {
     private static final Set<String> WRITES = Set.of("create", "set", "acl", "delete", "close-session");
 
     private final WebSessions visitors;
+    private final Users users;
     private final ZnodeHistory history;
     private final ImportHandler imports;
     private final Traversals deletionPreviews;
@@ -40,11 +41,13 @@ final class UpdateHandler {
 
     UpdateHandler(
             WebSessions visitors,
+            Users users,
             ZnodeHistory history,
             ImportHandler imports,
             Traversals deletionPreviews,
             BulkPermit bulk) {
         this.visitors = visitors;
+        this.users = users;
         this.history = history;
         this.imports = imports;
         this.deletionPreviews = deletionPreviews;
@@ -124,10 +127,10 @@ final class UpdateHandler {
      * Replaces the ACL of a znode. The request body has one ACL entry per line, and the version parameter is the
      * expected ACL version.
      */
-    private static PageAnswer setAcl(Znodes znodes, PageRequest request) {
+    private PageAnswer setAcl(Znodes znodes, PageRequest request) {
         String path = QueryHandler.path(request.parameters());
         int version = version(request.parameters());
-        List<Acl> acl = lines(request).stream().map(UpdateHandler::aclEntry).toList();
+        List<Acl> acl = lines(request).stream().map(this::aclEntry).toList();
         if (acl.isEmpty()) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "an ACL needs at least one entry");
         }
@@ -138,9 +141,9 @@ final class UpdateHandler {
                         .aversion()));
     }
 
-    private static Acl aclEntry(String line) {
+    private Acl aclEntry(String line) {
         try {
-            return AclText.parse(line);
+            return AclText.parse(line, users.hashBytes());
         } catch (IllegalArgumentException invalid) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "invalid ACL entry: " + invalid.getMessage());
         }

@@ -73,9 +73,18 @@ record Users(List<String> ids, String algorithm) {
     }
 
     private String id(String credentials) {
+        byte[] hash = newDigest().digest(credentials.getBytes(StandardCharsets.UTF_8));
+        return name(credentials) + ":" + Base64.getEncoder().encodeToString(hash);
+    }
+
+    /** Returns the length of the server's password hashes. */
+    int hashBytes() {
+        return newDigest().getDigestLength();
+    }
+
+    private MessageDigest newDigest() {
         try {
-            byte[] hash = MessageDigest.getInstance(algorithm).digest(credentials.getBytes(StandardCharsets.UTF_8));
-            return name(credentials) + ":" + Base64.getEncoder().encodeToString(hash);
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException gone) {
             throw new IllegalStateException("the message digest " + algorithm + " is no longer available", gone);
         }

@@ -18,7 +18,7 @@ final class ZnodeHistory {
     /** The history ignores ACLs, so the API serves only the superuser. */
     private static final String NEEDS_SUPERUSER =
             "History shows all data regardless of ACLs, so it requires the login of the superuser."
-                    + " To configure one, add DigestAuthenticationProvider.superDigest=super:HASH to zoo.cfg, list super:HASH in management.console.users,"
+                    + " Log in as that user. If the server has none, add DigestAuthenticationProvider.superDigest=super:HASH to zoo.cfg, list super:HASH in management.console.users,"
                     + " and restart the server. HASH is the output of: printf super:PASSWORD | openssl sha1 -binary | openssl base64."
                     + " On the server's machine, zkTool.sh history and zkTool.sh undelete need no login.";
 

@@ -49,10 +49,22 @@ public final class AclText {
      * @throws IllegalArgumentException if it is malformed, or if its digest id has no hash; the message does not repeat the id
      */
     public static Acl parse(String text) {
+        return parse(text, HASH_BYTES);
+    }
+
+    /**
+     * Parses an entry like {@link #parse(String)}, for a server whose hashes have a known length. A generated password is often base64 too, and
+     * differs from a hash only in its length.
+     */
+    public static Acl parse(String text, int hashBytes) {
+        return parse(text, Set.of(hashBytes));
+    }
+
+    private static Acl parse(String text, Set<Integer> hashBytes) {
         Acl entry = parseStored(text);
         String[] userAndHash = entry.id().id().split(":", 2);
         // The server itself rejects an id without a colon.
-        if (entry.id().scheme().equals("digest") && userAndHash.length == 2 && !isHash(userAndHash[1])) {
+        if (entry.id().scheme().equals("digest") && userAndHash.length == 2 && !isHash(userAndHash[1], hashBytes)) {
             throw new IllegalArgumentException(
                     userAndHash[1].equals("x")
                             ? "the server has hidden a password hash in this ACL; reading it requires the ADMIN permission"
@@ -62,10 +74,10 @@ public final class AclText {
         return entry;
     }
 
-    private static boolean isHash(String text) {
+    private static boolean isHash(String text, Set<Integer> hashBytes) {
         try {
             byte[] hash = Base64.getDecoder().decode(text);
-            return HASH_BYTES.contains(hash.length)
+            return hashBytes.contains(hash.length)
                     && Base64.getEncoder().encodeToString(hash).equals(text);
         } catch (IllegalArgumentException notBase64) {
             return false;
