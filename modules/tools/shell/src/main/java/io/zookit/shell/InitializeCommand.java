@@ -7,7 +7,6 @@ import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
-import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Action;
@@ -26,7 +25,8 @@ import picocli.CommandLine.Parameters;
  * Applies an export file to a new ensemble, once. It is internal: the images run it on every member whose data directory has no record of its success.
  *
  * <p>A member with a new volume cannot tell a new ensemble from an old one, so {@link #MARKER} records the success in the ensemble. Only
- * defaults are overwritten, so several members may run at once, and a later run completes an interrupted one.
+ * defaults are overwritten, so a later run completes an interrupted one. The members take turns, because each would take the other's protected
+ * znodes for those of a client.
  */
 @Command(name = InitializeCommand.NAME)
 final class InitializeCommand extends TransferCommand {
@@ -38,6 +38,9 @@ final class InitializeCommand extends TransferCommand {
     private static final String NOT_COMPARED = "existed already, and this user lacks the permission to compare it";
     private static final String MARKER = ZnodePath.ZOOKEEPER + "/initial-znodes";
 
+    /** An ephemeral znode of the member whose turn it is. */
+    static final String LOCK = MARKER + "-lock";
+
     /** The time of the member's first startup. Clients may have written since then, but an older znode shows that the ensemble is not new. */
     @Parameters(index = "2", paramLabel = "millis")
     long firstStartMillis;
@@ -46,7 +49,12 @@ final class InitializeCommand extends TransferCommand {
     void run(Shell shell, Subtree from, Subtree to) {
         Client client = shell.client();
         Client.await(client.sync(ZnodePath.ROOT));
-        if (ClusterSubtree.awaitStat(client.stat(MARKER, null)) != null || hasOlderZnode(client)) {
+        boolean isNew = !hasMarker(client) && !hasOlderZnode(client);
+        if (isNew && !create(client, LOCK, CreateMode.EPHEMERAL)) {
+            throw CommandException.failed("Another member is applying them.");
+        }
+        // Another member may have finished just before this one got the lock.
+        if (!isNew || hasMarker(client)) {
             shell.err().println("The ensemble is not new, or another member has initialized it: skipping " + source);
             return;
         }
@@ -62,7 +70,7 @@ final class InitializeCommand extends TransferCommand {
                 complete(client.blocking(), znode).ifPresent(text -> differences.add(znode.path() + " " + text));
             }
         });
-        createMarker(client);
+        create(client, MARKER, CreateMode.PERSISTENT);
         if (!differences.isEmpty()) {
             throw new CommandException(
                     "The initial znodes of " + source + " are only partly applied. Check these with getAcl and get:\n"
@@ -155,14 +163,21 @@ final class InitializeCommand extends TransferCommand {
                 .anyMatch(stat -> stat != null && stat.ctime() < firstStartMillis);
     }
 
-    /** Creates the marker, unless another member was first, or its parent is protected. */
-    private static void createMarker(Client client) {
+    private static boolean hasMarker(Client client) {
+        return ClusterSubtree.awaitStat(client.stat(MARKER, null)) != null;
+    }
+
+    /** Creates the marker or the lock, unless the server forbids that. Returns false if another member was first. */
+    private static boolean create(Client client, String path, CreateMode mode) {
         try {
-            client.blocking().create(MARKER, null, CreateMode.PERSISTENT, Acl.READ_UNSAFE, 0);
+            client.blocking().create(path, null, mode, Acl.READ_UNSAFE, 0);
+            return true;
         } catch (ClientException failure) {
-            if (failure.code() != ErrorCode.NODE_EXISTS && failure.code() != ErrorCode.NO_AUTH) {
-                throw failure;
-            }
+            return switch (failure.code()) {
+                case NODE_EXISTS -> false;
+                case NO_AUTH, EPHEMERAL_ON_LOCAL_SESSION -> true;
+                default -> throw failure;
+            };
         }
     }
 }

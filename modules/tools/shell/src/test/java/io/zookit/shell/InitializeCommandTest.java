@@ -128,6 +128,22 @@ class InitializeCommandTest {
     }
 
     @Test
+    void theZnodesOfAMemberThatIsStillWritingAreNoDifference() throws IOException {
+        String records = znode("/", "", OPEN)
+                + znode("/app", "", OPEN)
+                + znode("/app/hidden", "x", OTHER_HOST)
+                + znode("/app/later", "", OPEN);
+        run("create -e " + InitializeCommand.LOCK, "create /app", "create /app/hidden x " + OTHER_HOST);
+        assertEquals(Main.EXIT_FAILED, initialize(records), this::text);
+        assertTrue(text().contains("Another member is applying them"), this::text);
+        assertEquals(List.of("hidden"), znodes.children("/app"));
+
+        run("create /zookeeper/initial-znodes", "delete " + InitializeCommand.LOCK);
+        assertEquals(Main.EXIT_DONE, initialize(records), this::text);
+        assertTrue(text().contains("skipping"), this::text);
+    }
+
+    @Test
     void theOpenRootOfAFileDoesNotContradictAClosedRoot() throws IOException {
         run("setAcl / world:anyone:cr");
         assertEquals(Main.EXIT_DONE, initialize(znode("/", "", OPEN), znode("/kafka", "", OPEN)), this::text);
