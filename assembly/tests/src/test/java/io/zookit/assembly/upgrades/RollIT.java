@@ -83,6 +83,8 @@ class RollIT {
     private static void assertFailuresUndoTheDrain(SecureEnsemble ensemble) throws Exception {
         ensemble.shell("ZK_AUTH= " + TOOL + "roll --timeout 5 --restart true")
                 .expect(1, "Cannot drain", "has restarted and serves", "ids: 1 2 3");
+        ensemble.shell("ZK_AUTH=unknown:x " + TOOL + "roll --restart 'exit 7'")
+                .expect(1, "Authentication failed", "ids: 1 2 3");
         ensemble.shell("ZK_AUTH=digest:super:typo " + TOOL + "roll --restart 'exit 7'")
                 .expect(1, "does not accept the superuser's password", "ids: 1 2 3");
         ensemble.shell(TOOL + "roll --restart 'exit 7'")

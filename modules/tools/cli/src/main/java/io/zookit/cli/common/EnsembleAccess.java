@@ -16,6 +16,7 @@ import io.zookit.health.StatusCollector;
 import io.zookit.health.StatusQuery;
 import io.zookit.health.WriteCheck;
 import io.zookit.kernel.NamedThreads;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.Endpoint;
 import java.nio.charset.StandardCharsets;
@@ -277,7 +278,8 @@ public final class EnsembleAccess {
             Client.await(request);
             return true;
         } catch (ClientException failure) {
-            if (failure.mayHaveHappened()) {
+            // A server executes nothing that follows rejected credentials.
+            if (failure.mayHaveHappened() && failure.code() != ErrorCode.AUTH_FAILED) {
                 return false;
             }
             ToolException refused = refusal(explain(failure).orElse(String.valueOf(failure.getMessage())));
