@@ -20,9 +20,6 @@ final class EditedServer extends ClassLoader {
             "operation",
             "monitoring",
             "pipeline",
-            "member",
-            "operator",
-            "node",
             "diagnostics",
             "session-moves");
 
@@ -53,7 +50,7 @@ final class EditedServer extends ClassLoader {
             return USERS.get(module).stream();
         }
         // The node finds its additions through its own class loader, so they are always defined together.
-        int first = Math.min(SERVER.indexOf(module), SERVER.indexOf("node"));
+        int first = Math.min(SERVER.indexOf(module), SERVER.indexOf("pipeline"));
         return Stream.concat(SERVER.subList(first, SERVER.size()).stream(), Stream.of("simulator"));
     }
 
