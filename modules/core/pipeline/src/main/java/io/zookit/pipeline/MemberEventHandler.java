@@ -43,7 +43,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Handles the events of the consensus on the state thread, in the order in which the {@link MemberReplica} has queued them. */
 final class MemberEventHandler {
     /** The heap of a queued transaction, in addition to its record. */
-    private static final int TASK_BYTES = 96;
+    private static final long TASK_BYTES = 96;
 
     private final LeaderRequestHandler leader;
     private final RequestForwarder forwarder;
