@@ -163,7 +163,7 @@ record EditedEntries(
                     Set.of());
         } else if (!edited.quorum().holds(id -> id != id(leader))) {
             return new Obstacle(entries + " have no quorum while the leader restarts." + fullRestart, Set.of());
-        } else if (!edited.quorum().holds(previous.servers()::containsKey)) {
+        } else if (!edited.quorum().holds(id -> previous.servers().containsKey(id))) {
             return new Obstacle(
                     entries + " have no majority without new voters, so these cannot follow the leader." + fullRestart,
                     Set.of());
