@@ -138,6 +138,15 @@ final class SecretScenario {
         return lateLegacyMembers.contains(serverId) && !compatible.matches(sessionId, passwordOf(0, sessionId));
     }
 
+    /** Returns whether a client must reconnect to receive its public password, because a rollback has retired the secret. */
+    boolean mustReconnect(long sessionId) {
+        return !compatible.matches(sessionId, passwordOf(0, sessionId))
+                && members.values().stream()
+                        .anyMatch(each -> each instanceof EnsemblePasswords passwords
+                                && passwords.secret() instanceof EnsembleSecret secret
+                                && secret.stage() == EnsembleSecret.Stage.RETIRED);
+    }
+
     /** Records the password in a connect response, and checks that every member but the late ones can verify it. */
     void passwordIssued(long sessionId, byte[] password) {
         byte[] previous = received.put(sessionId, password);

@@ -250,7 +250,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         if (cause == CloseCause.PROTOCOL_ERROR) {
             throw GatewayScenario.violation(number, "has received an " + relay.closeDetail());
         }
-        if (member != null && !member.ended && !member.mayEndSession && !isClientGone) {
+        boolean needsPassword = cause == CloseCause.NOT_MOVABLE && world.secrets.mustReconnect(relay.sessionId());
+        if (member != null && !member.ended && !member.mayEndSession && !isClientGone && !needsPassword) {
             throw GatewayScenario.violation(number, "has given up a usable connection: " + relay.closeDetail());
         }
         client.close(false);
