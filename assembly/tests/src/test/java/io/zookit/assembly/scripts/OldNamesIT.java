@@ -86,9 +86,11 @@ class OldNamesIT {
             String theirPackage = "org.apache.zookeeper.server.";
             Path log = only("log.");
             // Zookit keeps the quote that versions before 3.10 print before a deleted path.
+            // It also keeps the ordinary space that Java 17 prints before AM and PM.
             assertEquals(
                     java(0, apache, theirPackage + "persistence.TxnLogToolkit", log)
                             .replace("}\n]", "}]")
+                            .replace('\u202f', ' ')
                             .replace(" delete /", " delete '/"),
                     script(0, "zkTxnLogToolkit.sh", log));
             Path snapshot = only("snapshot.");
