@@ -144,8 +144,7 @@ class ClassArchiveIT {
             jar = jars.findFirst().orElseThrow();
         }
         Files.setLastModifiedTime(
-                jar,
-                FileTime.from(Files.getLastModifiedTime(archive).toInstant().plusSeconds(10)));
+                jar, FileTime.from(Files.getLastModifiedTime(index).toInstant().plusSeconds(10)));
         assertFalse(usesArchive(kit));
         Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
         assertTrue(usesArchive(kit));
