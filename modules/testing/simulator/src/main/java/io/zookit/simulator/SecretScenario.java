@@ -142,9 +142,8 @@ final class SecretScenario {
     boolean mustReconnect(long sessionId) {
         return !compatible.matches(sessionId, passwordOf(0, sessionId))
                 && members.values().stream()
-                        .anyMatch(each -> each instanceof EnsemblePasswords passwords
-                                && passwords.secret() instanceof EnsembleSecret secret
-                                && secret.stage() == EnsembleSecret.Stage.RETIRED);
+                        .map(each -> each instanceof EnsemblePasswords passwords ? passwords.secret() : null)
+                        .anyMatch(secret -> secret != null && secret.stage() == EnsembleSecret.Stage.RETIRED);
     }
 
     /** Records the password in a connect response, and checks that every member but the late ones can verify it. */
