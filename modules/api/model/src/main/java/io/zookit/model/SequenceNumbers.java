@@ -5,6 +5,9 @@ package io.zookit.model;
  * class derives it from the znode's stat and the names of its children.
  */
 public final class SequenceNumbers {
+    /** The amount that a restore adds to a saved counter by default, so that the names issued since do not repeat. */
+    public static final int RESTORE_MARGIN = 1_000_000;
+
     private static final int DIGITS = 10;
     private static final int FIRST_WITHOUT_PADDING = 1_000_000_000;
     private static final int LAG_MAX = 1_000_000;

@@ -3,6 +3,7 @@ package io.zookit.tree;
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
+import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Txn;
 import io.zookit.model.ZnodePath;
 import java.util.ArrayDeque;
@@ -13,9 +14,9 @@ import java.util.function.Consumer;
 
 /**
  * Computes the transactions that make the non-ephemeral znodes of a tree equal to those of a target tree, for a
- * restore. The replacement covers data, ACLs, versions and sequence counters; zxids and timestamps are those of the new
- * transactions. Znodes that already match produce no transactions, so a second pass reveals whether clients wrote
- * during the first.
+ * restore. The replacement covers data, ACLs and versions, and raises sequence counters above the target's; zxids and
+ * timestamps are those of the new transactions. Znodes that already match produce no transactions, so a second pass
+ * reveals whether clients wrote during the first.
  *
  * <p>Ephemeral znodes belong to sessions and are not restored. Ephemeral znodes in the target tree are skipped.
  * Existing ephemeral znodes are kept unless they conflict with a restored znode or are below a deleted znode. The
@@ -180,7 +181,8 @@ public final class TreeReplacement {
         // A create yields version 0, so any other version takes a separate setData.
         boolean createsWithData = desired.version() == 0 || Quotas.isCounted(path);
         byte[] data = createsWithData ? desired.copyData() : null;
-        ready.add(new Txn.Create(type, path, data, desired.acl(), false, ttl, parent.cversion()));
+        int counter = minimumCounter(ZnodePath.parent(path), parent);
+        ready.add(new Txn.Create(type, path, data, desired.acl(), false, ttl, counter));
         if (!createsWithData) {
             ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), desired.version()));
         }
@@ -258,14 +260,25 @@ public final class TreeReplacement {
         PendingZnode live = pending.find(path);
         if (desired == null
                 || live == null
-                || live.cversion() >= desired.cversion()
+                || live.cversion() >= minimumCounter(path, desired)
                 || path.equals(ZnodePath.ZOOKEEPER)) {
             return;
         }
         String child = ZnodePath.child(path, TEMPORARY_CHILD);
-        if (pending.find(child) == null) {
-            ready.add(new Txn.Create(OpCode.CREATE, child, null, Acl.OPEN_UNSAFE, false, 0, desired.cversion()));
-            ready.add(new Txn.Delete(OpCode.DELETE, child));
+        for (int suffix = 0; pending.find(child) != null; suffix++) {
+            child = ZnodePath.child(path, TEMPORARY_CHILD + suffix);
         }
+        ready.add(new Txn.Create(OpCode.CREATE, child, null, Acl.OPEN_UNSAFE, false, 0, minimumCounter(path, desired)));
+        ready.add(new Txn.Delete(OpCode.DELETE, child));
+    }
+
+    /**
+     * Returns the saved counter plus the margin, unless the counter is 0 or would overflow. The result must not depend
+     * on the live counter, or every pass would raise it again.
+     */
+    private static int minimumCounter(String path, Znode saved) {
+        int raised = saved.cversion() + SequenceNumbers.RESTORE_MARGIN;
+        boolean getsMargin = saved.cversion() > 0 && raised > 0 && !ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER);
+        return getsMargin ? raised : saved.cversion();
     }
 }

@@ -10,6 +10,7 @@ import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
+import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TreeReplacementTest {
@@ -139,7 +141,9 @@ class TreeReplacementTest {
         assertEquals(0, server.replaceWith(source.tree), () -> "seed " + seed);
         List<String> lowerCversions = new ArrayList<>();
         source.persistentZnodes().keySet().forEach(path -> {
-            if (server.tree.find(path).cversion() < source.tree.find(path).cversion()) {
+            int saved = source.tree.find(path).cversion();
+            int margin = saved == 0 || path.startsWith(ZnodePath.ZOOKEEPER) ? 0 : SequenceNumbers.RESTORE_MARGIN;
+            if (server.tree.find(path).cversion() < saved + margin) {
                 lowerCversions.add(path);
             }
         });
@@ -147,7 +151,7 @@ class TreeReplacementTest {
     }
 
     @Test
-    void sequenceNumbersContinueFromTheLastOne() {
+    void sequenceNumbersContinueAboveTheMargin() {
         Server source = new Server();
         source.commit(0, create("/queue", OpCode.CREATE, false));
         for (int i = 0; i < 40; i++) {
@@ -156,8 +160,36 @@ class TreeReplacementTest {
         }
         Server server = new Server();
         server.replaceWith(source.tree);
-        assertEquals(40, server.tree.find("/queue").cversion());
+        assertEquals(
+                40 + SequenceNumbers.RESTORE_MARGIN, server.tree.find("/queue").cversion());
         assertEquals(0, server.tree.find("/queue").childCount());
+    }
+
+    /** Returns a server whose {@code /queue} has one child and a sequence counter. */
+    private static Server withQueue(String child, int counter) {
+        Server server = new Server();
+        server.commit(0, create("/queue", OpCode.CREATE, false));
+        server.commit(0, new Txn.Create(OpCode.CREATE, "/queue/" + child, null, Acl.OPEN_UNSAFE, false, 0, counter));
+        return server;
+    }
+
+    /** The name {@code restored} is also that of the temporary child. */
+    @ParameterizedTest
+    @CsvSource({
+        "item, 5, 9, 1000005",
+        "restored, 5, 9, 1000005",
+        "item, 5, 3000000, 3000000",
+        "item, 2146483647, 9, 2147483647",
+        "item, 2146483648, 9, 2146483648"
+    })
+    void onlyTheSavedCounterGetsTheMargin(String child, int saved, int live, int expected) {
+        Server source = withQueue(child, saved);
+        Server server = withQueue(child, live);
+        server.replaceWith(source.tree);
+        assertEquals(0, server.replaceWith(source.tree));
+        assertEquals(expected, server.tree.find("/queue").cversion());
+        assertEquals(0, server.tree.find("/queue/" + child).cversion());
+        assertEquals(source.persistentZnodes(), server.persistentZnodes());
     }
 
     @Test
