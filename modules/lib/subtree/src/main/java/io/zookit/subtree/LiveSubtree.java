@@ -16,7 +16,7 @@ public final class LiveSubtree {
     private LiveSubtree() {}
 
     /** Visits each existing znode, parents first, without {@code /zookeeper} below the top. The stat is absent if an ACL hides it. */
-    static void forEach(ZnodeSession session, String top, Consumer<Reply<Stat>> visitor) {
+    public static void forEach(ZnodeSession session, String top, Consumer<Reply<Stat>> visitor) {
         PendingNames pending = new PendingNames(Long.MAX_VALUE);
         pending.push(top);
         while (!pending.isEmpty()) {

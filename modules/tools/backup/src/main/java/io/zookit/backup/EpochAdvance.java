@@ -22,6 +22,7 @@ final class EpochAdvance {
     private final long backupZxid;
     private final RestoreOptions options;
     private final long targetEpoch;
+    private long reachedEpoch;
 
     EpochAdvance(ConnectionSettings connection, long backupZxid, RestoreOptions options) {
         this.connection = connection.withoutChroot();
@@ -29,6 +30,11 @@ final class EpochAdvance {
         this.options = options;
         Integer margin = options.epochMargin();
         this.targetEpoch = Zxid.epoch(backupZxid) + (margin == null ? RestoreOptions.EPOCH_MARGIN : margin);
+    }
+
+    /** Returns the requested epoch if the ensemble has reached it, in this run or an earlier one, and otherwise 0. */
+    long reachedEpoch() {
+        return reachedEpoch;
     }
 
     /** Raises the epoch if necessary, and returns warnings for the user. */
@@ -39,6 +45,7 @@ final class EpochAdvance {
         try (Client client = connection.open(state -> {})) {
             DataTogether probed = probe(client);
             if (Zxid.epoch(probed.zxid()) >= targetEpoch) {
+                reachedEpoch = targetEpoch;
                 return List.of();
             }
             if (options.epochMargin() == null && !isEmpty(client)) {
@@ -74,6 +81,7 @@ final class EpochAdvance {
                 Client.await(client.multi(request));
                 Client.await(client.multi(request));
                 if (Zxid.epoch(probe(client).zxid()) >= targetEpoch) {
+                    reachedEpoch = targetEpoch;
                     return List.of();
                 }
             } catch (ClientException failure) {

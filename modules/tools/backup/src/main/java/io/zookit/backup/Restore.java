@@ -2,12 +2,16 @@ package io.zookit.backup;
 
 import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
+import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Escapes;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.model.Zxid;
 import io.zookit.subtree.Action;
 import io.zookit.subtree.Baseline;
 import io.zookit.subtree.CounterAdvance;
+import io.zookit.subtree.LiveSubtree;
 import io.zookit.subtree.PendingNames;
 import io.zookit.subtree.Report;
 import io.zookit.subtree.SavedZnode;
@@ -22,10 +26,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Writes the znodes of a backup to a running ensemble. The whole file is validated before anything is written.
@@ -96,11 +103,12 @@ public final class Restore {
                 throw new BackupException(refusal.get(0));
             }
         }
+        EpochAdvance epoch = new EpochAdvance(connection, summary.zxid(), options);
         List<String> lostMargins;
         try {
             // Raise the epoch before any znode is written, because an empty ensemble permits that without superuser
             // rights.
-            lostMargins = new EpochAdvance(connection, summary.zxid(), options).run();
+            lostMargins = epoch.run();
         } catch (ClientException failure) {
             throw RestoreTarget.failure(connection, failure, NOTHING_WRITTEN);
         }
@@ -108,7 +116,7 @@ public final class Restore {
                 connection,
                 "The znodes written so far remain. " + REPEAT,
                 session -> new Run(file, options, mapping, session)
-                        .restore(summary, missing, formatWarnings, lostMargins));
+                        .restore(summary, missing, formatWarnings, lostMargins, epoch.reachedEpoch()));
     }
 
     /** Refuses ancestors that would expose the subtree, or whose ACLs would keep this session from restoring it. */
@@ -181,6 +189,8 @@ public final class Restore {
         /** Whether the restored subtree has no children at the target. */
         private final boolean targetIsEmpty;
 
+        private final boolean mayHaveEphemerals;
+
         private final Set<String> createdAncestors = new TreeSet<>();
         private long processed;
 
@@ -195,6 +205,7 @@ public final class Restore {
             this.topExists = stat != null;
             // The root always has the built-in child /zookeeper.
             this.targetIsEmpty = stat == null || stat.numChildren() == (top.equals(ZnodePath.ROOT) ? 1 : 0);
+            this.mayHaveEphemerals = !targetIsEmpty || (stat != null && stat.ephemeralOwner() != 0);
         }
 
         ZnodeTally findExisting() throws IOException {
@@ -228,7 +239,8 @@ public final class Restore {
                 BackupSummary summary,
                 List<SavedZnode> ancestors,
                 List<String> formatWarnings,
-                List<String> lostMargins)
+                List<String> lostMargins,
+                long raisedEpoch)
                 throws IOException {
             Report report = new Report(this::onWrite);
             SubtreeWriter writer = new SubtreeWriter(
@@ -276,6 +288,9 @@ public final class Restore {
             writtenLast.forEach(znode -> writer.write(options.overwriting() ? znode : keepRestrictedAcl(znode, notes)));
             writer.flush();
             notes.addAll(0, report.notes(REPEAT));
+            if (raisedEpoch > 0 && mayHaveEphemerals) {
+                notes.addAll(findEarlierEphemerals(raisedEpoch));
+            }
             boolean marginsApplied = lostMargins.isEmpty()
                     && counters.lostMargins().isEmpty()
                     && (options.versionMargin() == 0 || report.versionWarnings().isEmpty());
@@ -298,6 +313,31 @@ public final class Restore {
                     List.copyOf(notes),
                     List.copyOf(warnings),
                     marginsApplied);
+        }
+
+        /** Returns a note for each session with an ephemeral znode in the subtree whose zxid lacks the margin. */
+        private List<String> findEarlierEphemerals(long epoch) {
+            Map<Long, String> notes = new TreeMap<>();
+            ZnodeTally unreadable = new ZnodeTally();
+            LiveSubtree.forEach(session, top, znode -> {
+                Stat stat = znode.value();
+                if (stat == null) {
+                    unreadable.add(Escapes.unprintable(znode.path()));
+                } else if (EphemeralOwner.isSession(stat.ephemeralOwner()) && Zxid.epoch(stat.czxid()) < epoch) {
+                    notes.computeIfAbsent(
+                            stat.ephemeralOwner(),
+                            id -> "The ephemeral znode " + Escapes.unprintable(znode.path())
+                                    + " is from before epoch " + epoch
+                                    + ", so its fencing token may be too low. Close its session: zkTool.sh session close 0x"
+                                    + Long.toHexString(id) + " --server "
+                                    + connection.withoutChroot().servers());
+                }
+            });
+            String unknown = "cannot be read, and may be ephemeral and older than epoch " + epoch;
+            return Stream.concat(
+                            notes.values().stream(),
+                            unreadable.messages(unknown, unknown, "Use the superuser's credentials.").stream())
+                    .toList();
         }
 
         private void onWrite(Action action, String path) {

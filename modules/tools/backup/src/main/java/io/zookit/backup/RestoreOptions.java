@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.model.SequenceNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public record RestoreOptions(
     public static final int VERSION_MARGIN = 1_000_000;
 
     /** The default margin of a sequence counter. */
-    public static final int COUNTER_MARGIN = 1_000_000;
+    public static final int COUNTER_MARGIN = SequenceNumbers.RESTORE_MARGIN;
 
     /**
      * @throws IllegalArgumentException if a margin is negative

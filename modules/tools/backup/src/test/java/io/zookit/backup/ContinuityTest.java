@@ -203,6 +203,54 @@ class ContinuityTest {
     }
 
     @Test
+    void sessionsWithEphemeralsFromBeforeTheRaisedEpochAreNamedUntilTheyEnd() throws IOException {
+        stop();
+        // Without ACL checks, any client may raise the epoch of a server that holds data.
+        server = new LocalServer(directory.resolve("open"), Map.of("skipACL", "yes"));
+        client = Client.connect(ClientOptions.of(server.connectString()));
+        znodes = client.blocking();
+        writeBackup(Zxid.of(7, 99), znode("/app", 0, 0), znode("/other", 0, 0));
+        znodes.create("/app", null, CreateMode.PERSISTENT);
+        znodes.create("/app/newer", null, CreateMode.PERSISTENT);
+        try (Client leader = Client.connect(ClientOptions.of(server.connectString()))) {
+            leader.blocking().create("/app/newer/leader", null, CreateMode.EPHEMERAL);
+            leader.blocking().create("/app/newer/lock", null, CreateMode.EPHEMERAL);
+            String command = "zkTool.sh session close 0x"
+                    + Long.toHexString(znodes.get("/app/newer/lock").stat().ephemeralOwner()) + " --server "
+                    + server.connectString();
+            RestoreSummary first = restore(OVERWRITE);
+            assertEquals(List.of(), first.warnings());
+            assertOnlyMessageContains(command, first.notes());
+            znodes.create("/app/later", null, CreateMode.EPHEMERAL);
+            assertOnlyMessageContains(command, restore(OVERWRITE).notes());
+
+            RestoreOptions otherSubtree = new RestoreOptions(null, "/other", true, true, 0, null, 0, 0);
+            assertEquals(List.of(), restore(otherSubtree).notes());
+            RestoreOptions withoutMargin = new RestoreOptions(null, null, true, true, 0, 0, 0, 0);
+            assertEquals(List.of(), restore(withoutMargin).notes());
+        }
+        assertEquals(List.of(), restore(OVERWRITE).notes());
+    }
+
+    @Test
+    void aZnodeThatMayBeAnEarlierEphemeralIsReported() throws IOException {
+        List<Acl> hidden = List.of(new Acl(Permissions.ALL, new Id("digest", "other:hash")));
+        writeBackup(Zxid.of(7, 99), znode("/app", 0, 0));
+        assertEquals(List.of(), restore(DEFAULTS).notes());
+        znodes.create("/app/hidden", null, CreateMode.EPHEMERAL, hidden, 0);
+        assertOnlyMessageContains(
+                "older than epoch 1007: /app/hidden", restore(OVERWRITE).notes());
+    }
+
+    @Test
+    void ephemeralsOfTheOriginalEnsembleAreNotReported() throws IOException {
+        znodes.create("/app", null, CreateMode.PERSISTENT);
+        backUp(server.connectString());
+        znodes.create("/app/leader", null, CreateMode.EPHEMERAL);
+        assertEquals(List.of(), restore(OVERWRITE).notes());
+    }
+
+    @Test
     void anEnsembleInUseKeepsItsEpochWithoutTheSuperuser() throws IOException {
         znodes.create("/in-use", null, CreateMode.PERSISTENT);
         writeBackup(Zxid.of(7, 99), znode("/app", 0, 0));
