@@ -49,8 +49,8 @@ public record ReplacementJournal(
         return command.isEmpty();
     }
 
-    /** Returns the command without its details. */
-    public String commandName() {
+    /** Returns a command without its details. */
+    public static String nameOf(String command) {
         return command.split(" ", 2)[0];
     }
 

@@ -190,9 +190,10 @@ public final class DataDirectory {
 
     /** Fails if a tool has been interrupted while it replaced the data. */
     public void requireNoPendingCommand() {
-        if (ReplacementJournal.isCommandPending(config)) {
+        Optional<String> command = replacement().pendingCommand();
+        if (command.isPresent()) {
             throw new StorageException(
-                    "zkTool.sh " + journal().orElseThrow().commandName()
+                    "zkTool.sh " + ReplacementJournal.nameOf(command.get())
                             + " was interrupted while it replaced the data in " + config.dataDir()
                             + ". No data is lost. Repeat that command to complete it",
                     null);
@@ -351,8 +352,9 @@ public final class DataDirectory {
 
     // Replacement
 
+    /** Returns the procedure that replaces the data of the selected storage. */
     public DataReplacement replacement() {
-        return new DataReplacement(this);
+        return new DirectoryReplacement(this, false);
     }
 
     interface Reading<T> {

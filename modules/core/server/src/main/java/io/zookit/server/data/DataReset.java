@@ -69,7 +69,7 @@ public final class DataReset {
                 List.of(StorageOwnership.FILE, ReplacementJournal.REPAIR_FILE, ReplacementJournal.COMMAND_FILE)) {
             Files.deleteIfExists(config.dataDir().resolve(name));
         }
-        data.replacement().discardStaging();
+        new DirectoryReplacement(data, false).discardStaging();
         for (Path directory : Directories.of(config)) {
             Files.deleteIfExists(directory.resolve("myid"));
         }

@@ -174,7 +174,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
         nextAttemptMillis = clock.monotonicMillis() + RETRY_MILLIS;
         folders.release();
         try {
-            return directory.replacement().setAside(keptValues, clock.wallMillis());
+            return new DirectoryReplacement(directory, false).setAside(keptValues, clock.wallMillis());
         } catch (IOException failure) {
             throw moveFailure(failure);
         }

@@ -227,18 +227,18 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
      * @return what that run has passed to {@link DataReplacement#prepare}, if there was one
      */
     public Optional<String> resume(String commandName, PrintWriter out) {
-        if (!ReplacementJournal.isCommandPending(config())) {
-            return Optional.empty();
+        Optional<String> command = directory.replacement().pendingCommand();
+        if (command.isEmpty()) {
+            return command;
         }
-        ReplacementJournal journal = directory.journal().orElseThrow();
-        if (!journal.commandName().equals(commandName)) {
+        if (!ReplacementJournal.nameOf(command.get()).equals(commandName)) {
             directory.requireNoPendingCommand();
         }
         requireStopped();
         directory.replacement().complete().forEach(folder -> out.println("The old data is kept in " + folder + "."));
         out.println("Completed the interrupted replacement of the data in " + config().dataDir() + ".");
         out.flush();
-        return Optional.of(journal.command());
+        return command;
     }
 
     public ToolException noData() {

@@ -12,6 +12,7 @@ import io.zookit.kernel.Surroundings;
 import io.zookit.model.Zxid;
 import io.zookit.server.data.CreatedFiles;
 import io.zookit.server.data.DataReplacement;
+import io.zookit.server.data.DirectoryReplacement;
 import io.zookit.server.data.FileOwner;
 import io.zookit.server.data.IntegritySettings;
 import io.zookit.server.data.OpenData;
@@ -94,7 +95,9 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
             return;
         }
         long nowMillis = Surroundings.ofMachine("tool").clock().wallMillis();
-        DataReplacement replacement = target.directory().replacement();
+        DataReplacement replacement = flattens
+                ? new DirectoryReplacement(target.directory(), true)
+                : target.directory().replacement();
         target.requireStopped();
         if (inPlace) {
             origin.requireStopped();
@@ -110,7 +113,7 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
             if (inPlace && !StorageOwnership.isStandard(origin.storage())) {
                 StorageOwnership.claim(origin.config(), source.files());
             }
-            replacement.prepare(command, nowMillis, flattens, copy -> {
+            replacement.prepare(command, nowMillis, copy -> {
                 StateSummary summary = copy(source.storage(), copy);
                 summary.verify(copy, copy.snapshots().zxids().get(0));
                 // A server may have started during the copy.
@@ -155,13 +158,15 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
 
     /** Puts the verified copy in place, and prints where the old data is kept. */
     private void swapDirectories(DataReplacement replacement, boolean inPlace, long nowMillis) throws IOException {
-        List<Path> kept = new ArrayList<>(replacement.complete());
+        List<String> kept = new ArrayList<>(replacement.complete());
         // The target may have another dataLogDir than its source.
         for (Path path : inPlace ? origin.directory().paths() : List.<Path>of()) {
             Path parent = path.resolveSibling("");
             if (!Files.isSameFile(parent, target.config().dataDir())
                     && !Files.isSameFile(parent, target.config().dataLogDir())) {
-                kept.add(origin.directory().replacement().setAsideOutside(path, nowMillis));
+                kept.add(new DirectoryReplacement(origin.directory(), false)
+                        .setAsideOutside(path, nowMillis)
+                        .toString());
             }
         }
         kept.forEach(folder -> out.println("the old data is kept in " + folder));

@@ -141,10 +141,7 @@ abstract class RebuildCommand extends ToolCommand {
         data.whileUnchanged(
                 place,
                 () -> replacement.prepare(
-                        commandLine().getCommandName(),
-                        nowMillis,
-                        false,
-                        fresh -> write(fresh, data, zxid, values, margins)));
+                        commandLine().getCommandName(), nowMillis, fresh -> write(fresh, data, zxid, values, margins)));
         replacement.complete().forEach(folder -> out().println("The old data is kept in " + folder + "."));
     }
 

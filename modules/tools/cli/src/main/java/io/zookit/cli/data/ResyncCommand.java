@@ -118,7 +118,7 @@ public final class ResyncCommand extends EnsembleCommand {
         try (locked) {
             // The file would let the empty member vote.
             Files.deleteIfExists(data.config().dataDir().resolve("initialize"));
-            replacement.prepare(commandLine().getCommandName(), System.currentTimeMillis(), false, empty -> {});
+            replacement.prepare(commandLine().getCommandName(), System.currentTimeMillis(), empty -> {});
         }
         replacement.complete().forEach(folder -> out().println("The old data is kept in " + folder + "."));
         return ExitCodes.NORMAL;
