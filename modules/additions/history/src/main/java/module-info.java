@@ -7,7 +7,7 @@
 module io.zookit.history {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.pipeline;
-    requires io.zookit.subtree;
+    requires transitive io.zookit.subtree;
     requires org.slf4j;
     requires static org.jspecify;
 

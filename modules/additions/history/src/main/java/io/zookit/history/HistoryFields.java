@@ -3,6 +3,7 @@ package io.zookit.history;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.DataDiff;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.zookit.history;
 
 import io.zookit.model.OpCode;
 import io.zookit.model.TxnHeader;
+import io.zookit.subtree.DataDiff;
 import org.jspecify.annotations.Nullable;
 
 /**

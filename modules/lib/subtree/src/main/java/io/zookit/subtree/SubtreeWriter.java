@@ -122,13 +122,16 @@ public final class SubtreeWriter {
         }
     }
 
-    /** Withdraws the conflict where another client was first to create a znode, but with the saved content. */
+    /** Withdraws the conflict where another client was first to create a znode, but with the saved content, or as an ephemeral one. */
     private void acceptEqualCreations() {
         List<ZnodePlan> createdConcurrently =
                 ZnodePlan.select(batch, plan -> plan.missing && plan.error == ErrorCode.NODE_EXISTS);
         createdConcurrently.forEach(ZnodePlan::reset);
         comparison.decide(createdConcurrently);
-        ZnodePlan.select(createdConcurrently, plan -> plan.action != Action.KEEP)
+        ZnodePlan.select(
+                        createdConcurrently,
+                        plan -> plan.action != Action.KEEP
+                                && (plan.stat == null || !EphemeralOwner.isSession(plan.stat.ephemeralOwner())))
                 .forEach(plan -> plan.record(ErrorCode.NODE_EXISTS));
     }
 

@@ -7,15 +7,19 @@ import io.zookit.client.subtree.ClientZnodeSession;
 import io.zookit.export.SubtreeEntry;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Escapes;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.ZnodeSession;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,12 @@ final class ClusterSubtree implements Subtree {
 
     /** The stat of the entry that {@link #entries} returned last.  */
     private @Nullable Stat lastStat;
+
+    /** The top of the last subtree that is to be deleted. */
+    private @Nullable String deletedTop;
+
+    /** A message for each znode to delete that has an ephemeral child, by its path and a slash. */
+    private final NavigableMap<String, String> blocked = new TreeMap<>();
 
     private @Nullable Client rootClient;
 
@@ -121,6 +131,34 @@ final class ClusterSubtree implements Subtree {
         return Objects.requireNonNull(lastStat);
     }
 
+    /** Marks the entry that {@link #entries} returned last as one to delete, so that the rest of the pass finds its ephemeral children. */
+    void planDeletion(String path) {
+        if (deletedTop == null || !ZnodePath.isWithin(path, deletedTop)) {
+            deletedTop = path;
+        }
+    }
+
+    /** Returns whether a znode to delete has an ephemeral descendant. */
+    boolean isDeletionBlocked(String path) {
+        String next = blocked.ceilingKey(path + "/");
+        return next != null && next.startsWith(path + "/");
+    }
+
+    /** Returns a message for each znode to delete that has an ephemeral child. */
+    Collection<String> blockedDeletions() {
+        return blocked.values();
+    }
+
+    private void skipEphemeral(String path, long session) {
+        if (deletedTop != null && ZnodePath.isWithin(path, deletedTop)) {
+            String parent = ZnodePath.parent(path);
+            blocked.computeIfAbsent(
+                    parent + "/",
+                    _ -> Escapes.unprintable("Cannot delete " + parent + " while it has the ephemeral child " + path
+                            + ", of session 0x" + Long.toHexString(session) + "."));
+        }
+    }
+
     /** Returns an entry of another subtree at its path in this one. */
     SavedZnode placed(SubtreeEntry entry) {
         return SavedZnode.persistent(
@@ -166,9 +204,9 @@ final class ClusterSubtree implements Subtree {
                 boolean isSystemZnode = top.equals(ZnodePath.ROOT)
                         && (node.path().equals(ZnodePath.ZOOKEEPER)
                                 || node.path().startsWith(ZnodePath.ZOOKEEPER + "/"));
-                if (!isSystemZnode
-                        && node.stat() != null
-                        && !EphemeralOwner.isSession(node.stat().ephemeralOwner())) {
+                if (node.stat() != null && EphemeralOwner.isSession(node.stat().ephemeralOwner())) {
+                    skipEphemeral(node.path(), node.stat().ephemeralOwner());
+                } else if (!isSystemZnode && node.stat() != null) {
                     nextStat = node.stat();
                     next = new SubtreeEntry(
                             SubtreeEntry.relativize(top, node.path()),

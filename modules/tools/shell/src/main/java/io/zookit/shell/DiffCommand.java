@@ -1,10 +1,7 @@
 package io.zookit.shell;
 
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** The {@code diff} command, which lists the differences between two subtrees. */
@@ -19,12 +16,9 @@ final class DiffCommand extends TransferCommand {
             checkSource(from);
         }
         AtomicBoolean differs = new AtomicBoolean();
-        compare(from, to, (kind, entry) -> {
+        compare(from, to, (kind, entry, _) -> {
             differs.set(true);
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            fields.put("difference", kind.toString().toLowerCase(Locale.ROOT));
-            fields.put("path", entry.relativePath());
-            shell.out().println(json ? Json.text(fields) : kind.sign + " " + entry.relativePath());
+            new ChangePrinter(shell.out(), json).print(kind, entry, List.of());
         });
         if (differs.get()) {
             throw CommandException.failed("");

@@ -152,7 +152,7 @@ final class InitializeCommand extends TransferCommand {
     /** Does not read the target, in which clients may already have created znodes that this user cannot read. */
     @Override
     void compare(Subtree from, Subtree to, SubtreeComparison.Listener listener) {
-        from.entries().forEachRemaining(entry -> listener.differs(SubtreeComparison.Kind.CREATE, entry));
+        from.entries().forEachRemaining(entry -> listener.differs(SubtreeComparison.Kind.CREATE, entry, null));
     }
 
     private boolean hasOlderZnode(Client client) {

@@ -13,7 +13,9 @@ import picocli.CommandLine.Option;
                 "Creates, changes and deletes znodes so that the target matches the source. Ignores ephemeral znodes.",
         footer = TransferCommand.COPY_RULES)
 final class MirrorCommand extends TransferCommand {
-    @Option(names = "-n", description = "Dry run: print only the number of affected znodes.")
+    @Option(
+            names = {"-n", "--dry-run"},
+            description = "Change nothing, and list each change with a diff of its text and ACL.")
     boolean dry;
 
     @Override
@@ -22,11 +24,11 @@ final class MirrorCommand extends TransferCommand {
             throw CommandException.failed("Cannot compare with " + target + ", which is not a regular file. Use cp.");
         }
         checkSource(from);
-        Map<Kind, Integer> counts = count(from, to);
         if (dry) {
-            shell.out().println(text(counts));
+            preview(shell, from, to);
             return;
         }
+        Map<Kind, Integer> counts = count(from, to);
         if (to instanceof FileSubtree file) {
             file.write(from.entries(), !withoutAcl, shell.err());
             shell.err().println(text(counts));
@@ -38,6 +40,22 @@ final class MirrorCommand extends TransferCommand {
                 shell.confirm(text(counts) + " at " + target + ".");
             }
             shell.err().println(mirror(from, cluster, shell.promptsForConfirmation() ? deletions : Long.MAX_VALUE));
+        }
+    }
+
+    private void preview(Shell shell, Subtree from, Subtree to) {
+        ChangePrinter printer = new ChangePrinter(shell.out(), json);
+        Map<Kind, Integer> counts = count(from, to, (kind, entry, replaced) -> {
+            boolean deletes = kind == Kind.DELETE;
+            printer.print(
+                    kind, entry, ChangePrinter.diff(deletes ? entry : replaced, deletes ? null : entry, !withoutAcl));
+            if (deletes && to instanceof ClusterSubtree cluster) {
+                cluster.planDeletion(cluster.placed(entry).path());
+            }
+        });
+        (json ? shell.err() : shell.out()).println(text(counts));
+        if (to instanceof ClusterSubtree cluster && !cluster.blockedDeletions().isEmpty()) {
+            throw CommandException.failed(String.join("\n", cluster.blockedDeletions()));
         }
     }
 

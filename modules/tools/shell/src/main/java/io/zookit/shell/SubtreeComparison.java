@@ -21,7 +21,8 @@ final class SubtreeComparison {
 
     /** Receives each difference, in tree order. */
     interface Listener {
-        void differs(Kind kind, SubtreeEntry entry);
+        /** @param replaced the second subtree's version of a changed znode */
+        void differs(Kind kind, SubtreeEntry entry, @Nullable SubtreeEntry replaced);
     }
 
     private SubtreeComparison() {}
@@ -32,14 +33,14 @@ final class SubtreeComparison {
         while (one != null || other != null) {
             int order = order(one, other);
             if (order < 0 && one != null) {
-                listener.differs(Kind.CREATE, one);
+                listener.differs(Kind.CREATE, one, null);
                 one = next(wanted);
             } else if (order > 0 && other != null) {
-                listener.differs(Kind.DELETE, other);
+                listener.differs(Kind.DELETE, other, null);
                 other = next(present);
             } else if (one != null && other != null) {
                 if (!one.hasSameContent(other, withAcl)) {
-                    listener.differs(Kind.CHANGE, one);
+                    listener.differs(Kind.CHANGE, one, other);
                 }
                 one = next(wanted);
                 other = next(present);

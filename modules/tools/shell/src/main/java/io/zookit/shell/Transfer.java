@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Passes the differences between two subtrees to a {@link SubtreeWriter}, for {@code cp} and {@code mirror}. */
 final class Transfer {
@@ -67,13 +68,15 @@ final class Transfer {
                 return entry;
             }
         };
-        SubtreeComparison.of(counted, target.entries(), withAcl, (kind, entry) -> {
+        SubtreeComparison.of(counted, target.entries(), withAcl, (kind, entry, _) -> {
             switch (kind) {
                 case CREATE -> writer.create(writable(entry));
                 case CHANGE -> writer.write(writable(entry));
                 case DELETE -> {
                     if (collectsSurplus) {
-                        surplus.push(target.placed(entry).path());
+                        String path = target.placed(entry).path();
+                        target.planDeletion(path);
+                        surplus.push(path);
                         surplusStats.push(target.lastStat());
                     }
                 }
@@ -113,10 +116,15 @@ final class Transfer {
      */
     String finish() {
         while (!surplus.isEmpty()) {
-            writer.delete(surplus.pop(), surplusStats.pop());
+            String path = surplus.pop();
+            Stat stat = surplusStats.pop();
+            if (!target.isDeletionBlocked(path)) {
+                writer.delete(path, stat);
+            }
         }
         writer.flush();
-        requireNone(writeNotes());
+        requireNone(Stream.concat(writeNotes().stream(), target.blockedDeletions().stream())
+                .toList());
         requireNone(counters.notes("Setting a counter requires a Zookit server and the permission ADMIN."));
         return summary();
     }

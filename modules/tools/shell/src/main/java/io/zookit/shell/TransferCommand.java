@@ -46,12 +46,16 @@ abstract class TransferCommand extends ExtendedCommand {
         SubtreeComparison.of(from.entries(), to.entries(), !withoutAcl, listener);
     }
 
+    Map<Kind, Integer> count(Subtree from, Subtree to) {
+        return count(from, to, (_, _, _) -> {});
+    }
+
     /**
-     * Counts the differences.
+     * Counts the differences, and passes each to a listener.
      *
      * @throws CommandException if an ACL or a value cannot be written to the target
      */
-    Map<Kind, Integer> count(Subtree from, Subtree to) {
+    Map<Kind, Integer> count(Subtree from, Subtree to, SubtreeComparison.Listener listener) {
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {
             counts.put(kind, 0);
@@ -61,7 +65,8 @@ abstract class TransferCommand extends ExtendedCommand {
                 : Optional.empty();
         Optional<SizeCheck> sizes =
                 to instanceof ClusterSubtree cluster ? Optional.of(new SizeCheck(from, cluster)) : Optional.empty();
-        compare(from, to, (kind, entry) -> {
+        compare(from, to, (kind, entry, replaced) -> {
+            listener.differs(kind, entry, replaced);
             counts.merge(kind, 1, Integer::sum);
             if (kind != Kind.DELETE) {
                 acls.ifPresent(check -> check.add(entry));

@@ -24,7 +24,7 @@ class SubtreeComparisonTest {
                 wanted.iterator(),
                 present.iterator(),
                 true,
-                (kind, entry) -> found.add(kind.sign + entry.relativePath()));
+                (kind, entry, _) -> found.add(kind.sign + entry.relativePath()));
         assertEquals(List.of("~/a", "+/a/b", "-/c"), found);
     }
 
@@ -33,9 +33,11 @@ class SubtreeComparisonTest {
         List<SubtreeEntry> wanted = List.of(entry("/", ""));
         List<SubtreeEntry> present = List.of(new SubtreeEntry("/", new byte[0], List.of(), 0));
         List<String> found = new ArrayList<>();
-        SubtreeComparison.of(wanted.iterator(), present.iterator(), false, (kind, entry) -> found.add(kind.toString()));
+        SubtreeComparison.of(
+                wanted.iterator(), present.iterator(), false, (kind, entry, _) -> found.add(kind.toString()));
         assertEquals(List.of(), found);
-        SubtreeComparison.of(wanted.iterator(), present.iterator(), true, (kind, entry) -> found.add(kind.toString()));
+        SubtreeComparison.of(
+                wanted.iterator(), present.iterator(), true, (kind, entry, _) -> found.add(kind.toString()));
         assertEquals(List.of("CHANGE"), found);
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.shell;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.BlockingClient;
@@ -197,6 +198,109 @@ class TransferTest {
         run("create /from", "create /to", "create /to/a", "create /to/a/b", "create /to/a/b/c", "create /to/a/bc");
         run("create /to/ab", "mirror /from /to");
         assertEquals(List.of(), znodes.children("/to"));
+    }
+
+    private void create(String path, String data) {
+        znodes.create(path, data.getBytes(StandardCharsets.UTF_8), CreateMode.PERSISTENT);
+    }
+
+    @Test
+    void aDryRunListsEachChangeWithItsDiffAndWritesNothing() {
+        run("create /from", "create /from/acl x world:anyone:r", "create /from/empty ''", "create /from/same s");
+        run("create /to", "create /to/acl x", "create /to/empty", "create /to/same s", "create /to/old gone");
+        create("/from/binary", "\0a");
+        create("/to/binary", "\0");
+        create("/from/db", "host=db1\nport=5433");
+        create("/to/db", "host=db1\nport=5432");
+        create("/from/new", "hello");
+        String expected = """
+                ~ /acl
+                    ACL -world:anyone:cdrwa
+                    ACL +world:anyone:r
+                ~ /binary
+                    binary data: 1 -> 2 bytes
+                ~ /db
+                    @@ -1,2 +1,2 @@
+                     host=db1
+                    -port=5432
+                    +port=5433
+                ~ /empty
+                    data: null -> ""
+                + /new
+                    ACL +world:anyone:cdrwa
+                    @@ -0,0 +1,1 @@
+                    +hello
+                - /old
+                    ACL -world:anyone:cdrwa
+                    @@ -1,1 +0,0 @@
+                    -gone
+                1 created, 4 changed, 1 deleted
+                """;
+        run("cp /from file:" + file);
+        for (String line : List.of("mirror -n /from /to", "mirror --dry-run file:" + file + " /to")) {
+            output.reset();
+            run(line);
+            assertEquals(expected.lines().toList(), printed().lines().toList());
+        }
+
+        output.reset();
+        run("mirror -n --no-acl --json /from /to");
+        assertTrue(
+                printed()
+                        .contains(
+                                "{\"difference\":\"create\",\"path\":\"/new\",\"diff\":[\"@@ -0,0 +1,1 @@\",\"+hello\"]}"),
+                this::printed);
+        assertTrue(printed().contains("1 created, 3 changed, 1 deleted"), this::printed);
+    }
+
+    @Test
+    void aDryRunKeepsPathsAndValuesFromForgingLines() {
+        run("create /from", "create /to");
+        create("/from/a" + (char) 0x202e, (char) 0x1b + "[2J\r- /forged\n- /other");
+        output.reset();
+        run("mirror -n --no-acl /from /to");
+        assertEquals(
+                List.of(
+                        "+ /a\\u202e",
+                        "    @@ -0,0 +1,2 @@",
+                        "    +\\u001b[2J\\u000d- /forged",
+                        "    +- /other",
+                        "1 created, 0 changed, 0 deleted"),
+                printed().lines().toList());
+    }
+
+    @Test
+    void mirrorNamesTheEphemeralChildThatPreventsADeletion() {
+        run("create /from", "create /to", "create /to/a", "create /to/a/b", "create /to/a/c", "create /to/a-1");
+        for (String path : List.of("/to/a/b/one", "/to/a/z", "/to/lock")) {
+            znodes.create(path, null, CreateMode.EPHEMERAL);
+        }
+        String session = ", of session 0x"
+                + Long.toHexString(znodes.get("/to/lock").stat().ephemeralOwner()) + ".";
+        for (String line : List.of("mirror -n /from /to", "mirror /from /to")) {
+            assertFails(line, "Cannot delete");
+            assertEquals(
+                    List.of(
+                            "Cannot delete /to/a while it has the ephemeral child /to/a/z" + session,
+                            "Cannot delete /to/a/b while it has the ephemeral child /to/a/b/one" + session),
+                    printed()
+                            .lines()
+                            .filter(each -> each.contains("ephemeral") || each.contains("same time"))
+                            .toList());
+        }
+        assertTrue(printed().contains("Incomplete: 0 created, 0 changed, 2 deleted"), this::printed);
+        assertEquals(
+                List.of("a", "lock"), znodes.children("/to").stream().sorted().toList());
+
+        znodes.delete("/to/a/z", Client.ANY_VERSION);
+        assertFails("mirror /from /to", "Cannot delete /to/a/b while");
+        assertFalse(printed().contains("same time"), this::printed);
+    }
+
+    @Test
+    void anEphemeralZnodeInTheWayIsNotReportedAsAConcurrentChange() {
+        run("create /from", "create /from/lock", "create /to", "create -e /to/lock");
+        assertFails("mirror /from /to", "or as an ephemeral znode, and was left alone: /to/lock");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.zookit.history;
+package io.zookit.subtree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

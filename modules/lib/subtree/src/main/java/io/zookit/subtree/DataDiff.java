@@ -1,5 +1,7 @@
-package io.zookit.history;
+package io.zookit.subtree;
 
+import io.zookit.model.Escapes;
+import io.zookit.model.Utf8;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -40,8 +42,8 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
         if (mismatch < 0) {
             return new DataDiff(List.of(), false, false);
         }
-        String fromText = HistoryText.decode(from);
-        String toText = HistoryText.decode(to);
+        String fromText = decode(from);
+        String toText = decode(to);
         long window = Math.max(COMPARED_LINES_MAX, linesMax);
         if (fromText == null || toText == null) {
             int skipped = Math.max(0, mismatch / ROW_BYTES - CONTEXT_LINES);
@@ -60,9 +62,19 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
 
     /** Returns the whole value as printable lines. */
     public static List<String> printable(byte[] data) {
-        String text = HistoryText.decode(data);
+        String text = decode(data);
         return (text == null ? rows(data, 0, Integer.MAX_VALUE) : lines(text, 0, Integer.MAX_VALUE, false))
-                .stream().map(HistoryText::printable).toList();
+                .stream().map(DataDiff::escape).toList();
+    }
+
+    /** Replaces control characters other than tab, line separators and invisible format characters with Unicode escapes. */
+    public static String escape(String text) {
+        return Escapes.matching(text, character -> character != '\t' && Escapes.isUnprintable(character));
+    }
+
+    /** Returns the data as text, or {@code null} if it is not UTF-8 or contains a zero byte. */
+    private static @Nullable String decode(byte[] data) {
+        return Utf8.decode(data).filter(text -> text.indexOf(0) < 0).orElse(null);
     }
 
     private static List<String> rows(byte[] data, int skipped, long count) {
@@ -230,7 +242,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
 
         private void print(String line) {
             if (lines.size() < linesMax && charsLeft > 0) {
-                lines.add(HistoryText.printable(line.replace("\n", " (CRLF)")));
+                lines.add(escape(line.replace("\n", " (CRLF)")));
                 charsLeft -= line.length();
             } else {
                 truncated = true;
