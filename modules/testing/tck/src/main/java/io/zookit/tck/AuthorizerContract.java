@@ -35,8 +35,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Contract test for an {@link Authorizer}: it decides the samples as expected, gives the same result in every instance
  * and thread, and accepts any valid path and any identity.
  */
-@Remedy(
-        "Make allows() depend only on the policy, the request, and the scheme and id of each identity. Correct a wrong sample.")
 public abstract class AuthorizerContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -87,6 +85,7 @@ public abstract class AuthorizerContract {
     }
 
     @AfterEach
+    @Remedy("Let close() release the plugin's resources without throwing.")
     void closeAuthorizers() {
         living.close();
     }
@@ -102,6 +101,7 @@ public abstract class AuthorizerContract {
     }
 
     @Test
+    @Remedy("Correct allows() or the sample, and give samples in both allowed() and denied().")
     void theSamplesAreDecidedAsExpected() throws Exception {
         assertFalse(allowed().isEmpty() || denied().isEmpty(), "samples of allowed and of denied requests");
         assertSamples(newAuthorizer());
@@ -114,6 +114,7 @@ public abstract class AuthorizerContract {
 
     /** A client chooses the order of its logins, and resends them in any order after a reconnect. */
     @Test
+    @Remedy("In allows(), examine every identity, and not only the first one.")
     void theOrderOfIdentitiesDoesNotMatter() throws Exception {
         Authorizer authorizer = newAuthorizer();
         for (Access sample : samples()) {
@@ -127,6 +128,7 @@ public abstract class AuthorizerContract {
 
     /** Otherwise a client could authenticate a privileged name with a weaker scheme. */
     @Test
+    @Remedy("In allows(), compare the scheme of an identity as well as its id.")
     void theSameIdInAnotherSchemeGrantsNothing() throws Exception {
         Authorizer authorizer = newAuthorizer();
         for (Access sample : allowed()) {
@@ -142,6 +144,7 @@ public abstract class AuthorizerContract {
 
     /** The leader repeats the check of a write, in an instance that has seen other requests. */
     @Test
+    @Remedy("Make allows() depend only on its arguments and the policy, and share no mutable object.")
     void everyInstanceAndThreadGetsTheSameResults() throws Exception {
         List<Access> requests = variations();
         List<Boolean> expected = results(newAuthorizer(), requests);

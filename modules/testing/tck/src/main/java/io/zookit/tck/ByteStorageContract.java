@@ -83,9 +83,24 @@ public abstract class ByteStorageContract {
     }
 
     /** Adds the last calls to a failure. The remedies of the nested contracts are replaced, because they refer to the server's code. */
-    private AssertionError explained(Method test, Throwable failure) {
+    AssertionError explained(Method test, Throwable failure) throws Throwable {
         String reason = RecentCalls.reason(failure);
-        if (StorageContract.class.isAssignableFrom(test.getDeclaringClass())) {
+        Method location = ByteStorageContract.class.getDeclaredMethod("theDataIsInTheDirectories");
+        try {
+            RULES.runRule(location, () -> {
+                theDataIsInTheDirectories();
+                return null;
+            });
+        } catch (AssertionError misplaced) {
+            // A storage that cannot be opened, or that retains the data of other tests, fails most tests for that
+            // reason.
+            if (misplaced.getCause() instanceof RuleViolation) {
+                misplaced.addSuppressed(failure);
+                return misplaced;
+            }
+        }
+        if (StorageContract.class.isAssignableFrom(test.getDeclaringClass())
+                && reason.endsWith(FailureText.remedy(test))) {
             reason = reason.replace(FailureText.remedy(test), "") + FailureText.REMEDY
                     + "The server implements this rule with the calls below. First fix any failure of the tests that are not nested."
                     + " Then check that these calls are thread-safe, and that their effects survive close() and open().";
@@ -242,11 +257,14 @@ public abstract class ByteStorageContract {
                     blobs.delete(name);
                     blobs.reclaimSpace();
                 });
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .mapToLong(file -> file.toFile().length())
-                    .sum();
-        }
+        return LocalDataCheck.fileBytes(directory);
+    }
+
+    @Test
+    @Remedy("Commit in sync() and put(), and find the existing blobs in open().")
+    void theDataIsInTheDirectories() throws IOException {
+        new LocalDataCheck((data, log) -> new FramedStorage(newPlugin(), data, log, ServerClock.system()))
+                .run(directory);
     }
 
     @Test

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * power loss, a failed force or a full disk at each file operation in turn. An arbitrary part of the data that was not forced to disk
  * survives. The storage must reopen without manual repair and contain everything that it reported as durable.
  */
-@Remedy("Force files and directories before a call promises durability, and make the recovery in open() repeatable.")
 public abstract class CrashContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -47,6 +46,7 @@ public abstract class CrashContract {
     }
 
     @Test
+    @Remedy("Force files and directories before a call promises durability, and discard torn writes in open().")
     void durableDataSurvivesPowerLossAtAnyCall() {
         int states = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -96,6 +96,7 @@ public abstract class CrashContract {
     }
 
     @Test
+    @Remedy("In open(), repair in durable steps that the next open() can repeat.")
     void thePowerMayFailAgainDuringRecovery() {
         for (long seed = 101; seed <= 101 + SEEDS; seed++) {
             int calls = callsOf(seed);

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>An optional addition to {@link TransportContract}, for transports that can signal this with a connection reset.
  */
-@Remedy("Reset a connection that is closed with unsent bytes, so that the client sees an error.")
 public abstract class CutOffContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -45,6 +44,7 @@ public abstract class CutOffContract {
     protected abstract Map<String, String> settings();
 
     @Test
+    @Remedy("Reset a connection that is closed with unsent bytes, so that the client sees an error.")
     void aConnectionClosedWithUnsentOutputIsReset() throws Exception {
         CountDownLatch gone = new CountDownLatch(1);
         try (Transport transport = PluginUnderTest.create(provider(), settings());

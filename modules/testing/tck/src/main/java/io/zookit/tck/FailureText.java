@@ -1,13 +1,14 @@
 package io.zookit.tck;
 
 import io.zookit.model.Escapes;
+import io.zookit.spi.SettingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ final class FailureText {
     static final String REMEDY = "\nRemedy: ";
 
     private static final int ARGUMENT_CHARS_MAX = 80;
+    private static final int CAUSES_MAX = 20;
     private static final int LINE_CHARS_MAX = 800;
     private static final int MESSAGE_CHARS_MAX = 3_000;
     private static final Pattern UNEXPLAINED =
@@ -26,9 +28,30 @@ final class FailureText {
 
     /** Returns a line with the {@link Remedy} of a test, or an empty string if it has none. */
     static String remedy(Method test) {
-        AnnotatedElement source = test.isAnnotationPresent(Remedy.class) ? test : test.getDeclaringClass();
-        Remedy remedy = source.getAnnotation(Remedy.class);
+        Remedy remedy = test.getAnnotation(Remedy.class);
         return remedy == null ? "" : REMEDY + remedy.value();
+    }
+
+    /** Returns a line with the remedy for the known cause of a failure, or else with that of the test. */
+    static String remedy(Method test, Throwable failure) {
+        String remedy = remedy(test);
+        // The innermost cause is the most specific one.
+        for (Throwable cause : Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .toList()) {
+            if (cause instanceof RuleViolation violation) {
+                remedy = REMEDY + violation.remedy();
+            } else if (isAboutSettings(cause)) {
+                remedy = REMEDY + "Declare each setting in the provider, and give the test a valid value for it.";
+            }
+        }
+        return remedy;
+    }
+
+    private static boolean isAboutSettings(Throwable failure) {
+        return failure instanceof SettingException
+                || Stream.of(failure.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(GivenSettings.class.getName()));
     }
 
     /** Formats a call, such as {@code matches("bob", "*")}. */

@@ -1,7 +1,5 @@
 package io.zookit.tck;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.ByteStorage;
 import java.io.IOException;
@@ -109,10 +107,11 @@ final class FaultyByteStorage implements ByteStorage {
         for (Map.Entry<Blob, Long> entry : synced.entrySet()) {
             Blob blob = entry.getKey();
             long length = (blob.isLog() ? plugin.log() : plugin.snapshots()).length(blob.name());
-            if (length < entry.getValue()) {
-                throw new AssertionError("synced bytes must survive close() and open(), but " + blob.name() + " has "
-                        + length + " of " + entry.getValue() + " bytes");
-            }
+            RuleViolation.require(
+                    length >= entry.getValue(),
+                    "synced bytes must survive close() and open(), but " + blob.name() + " has " + length + " of "
+                            + entry.getValue() + " bytes",
+                    "Commit the appended bytes in sync(), and find the existing blobs in open().");
         }
     }
 
@@ -229,10 +228,10 @@ final class FaultyByteStorage implements ByteStorage {
             Map<Path, String> before = permanentFileKeys();
             blobs.reclaimSpace();
             permanentFileKeys()
-                    .forEach((file, key) -> assertEquals(
-                            before.getOrDefault(file, key),
-                            key,
-                            "reclaimSpace() has replaced " + file + ", so permanentFiles() must not list it"));
+                    .forEach((file, key) -> RuleViolation.require(
+                            before.getOrDefault(file, key).equals(key),
+                            "reclaimSpace() has replaced " + file,
+                            "Omit a file from permanentFiles() if the engine replaces it while it is open."));
         }
     }
 }

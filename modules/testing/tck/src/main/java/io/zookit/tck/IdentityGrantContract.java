@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Contract test for an {@link IdentityGrant}: it grants identities only to the intended clients. The result must not
  * depend on which unrelated identities a client has, or on their order.
  */
-@Remedy("In grant(), return identities only for favoured(), wherever they are in the list. Correct a wrong sample.")
 public abstract class IdentityGrantContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -51,6 +50,7 @@ public abstract class IdentityGrantContract {
     }
 
     @AfterEach
+    @Remedy("Let close() release the plugin's resources without throwing.")
     void closeGrants() {
         living.close();
     }
@@ -66,6 +66,7 @@ public abstract class IdentityGrantContract {
     }
 
     @Test
+    @Remedy("In grant(), recognize each identity of favoured() anywhere in the list, or correct the sample.")
     void theIntendedClientsReceiveAGrant() {
         IdentityGrant grant = newGrant();
         assertFalse(favoured().isEmpty(), "samples of clients that are granted an identity");
@@ -85,6 +86,7 @@ public abstract class IdentityGrantContract {
     }
 
     @Test
+    @Remedy("In grant(), return an empty list unless an identity qualifies, or correct the sample in others().")
     void otherClientsReceiveNoGrant() {
         IdentityGrant grant = newGrant();
         assertFalse(others().isEmpty(), "samples of clients that are granted no identity");

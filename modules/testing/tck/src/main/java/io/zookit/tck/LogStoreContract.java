@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for a {@link TransactionLog}: synced records survive any failure, in order and unchanged. */
-@Remedy("Make read(), firstZxid() and lastZxid() reflect exactly the synced records, in order, also after open().")
 public abstract class LogStoreContract extends StorageContract {
     private static final long NEXT_EPOCH = 0x2_0000_0000L;
 
@@ -56,6 +55,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Return the synced records from read(), in order and whatever their size, and update lastZxid().")
     void syncedRecordsAreReadInOrderAndUnchanged() {
         int[] sizes = {0, 1, 7, 100, 1_000, 70_000, 3, 300_000, 8};
         for (int i = 0; i < sizes.length; i++) {
@@ -81,6 +81,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Advance lastZxid() and the end for readers in sync(), and not in append().")
     void aRecordIsNotVisibleBeforeItIsSynced() {
         records.write(log(), 1, 2, 10);
         log().append(3, LogRecords.transaction(3, 10));
@@ -100,6 +101,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In read(), start at the first record with a greater zxid, also within a batch or a later file.")
     void readingStartsAnywhereInALongLog() {
         for (int batch = 0; batch < 200; batch++) {
             for (int i = 1; i <= 10; i++) {
@@ -160,6 +162,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Look up the end of the log in each read(), instead of caching it.")
     void aNewReaderSeesRecordsSyncedAfterAnEmptyRead() {
         try (LogReader reader = log().read(0)) {
             assertFalse(reader.next());
@@ -478,6 +481,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Fix any other failure of this contract first. Then replay the listed calls, and compare the records.")
     void randomCallSequencesMatchTheModel() {
         boolean crashes = fixture().capabilities().contains(StorageCapability.CRASH);
         for (long seed = 1; seed <= 8; seed++) {

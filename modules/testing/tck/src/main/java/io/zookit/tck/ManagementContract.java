@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Contract test for a {@link ManagementPlugin}: it responds while the server is recovering or busy, and does not take a
  * snapshot or restore one for a client that the server has not authorized.
  */
-@Remedy("Query the WatchedServer for each request, and keep running if it fails or is not ready.")
 public abstract class ManagementContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -78,6 +77,7 @@ public abstract class ManagementContract {
     }
 
     @AfterEach
+    @Remedy("Let close() release the plugin's resources without throwing, also when it is called again.")
     void closePlugins() {
         plugins.forEach(ManagementPlugin::close);
     }
@@ -93,6 +93,7 @@ public abstract class ManagementContract {
     }
 
     @Test
+    @Remedy("Respond while the server is not ready, and query the WatchedServer again for each request.")
     void respondsDuringAndAfterRecovery() throws Exception {
         server.enter(ManagedServerStub.Phase.RECOVERING);
         ManagementPlugin plugin = start();
@@ -102,6 +103,7 @@ public abstract class ManagementContract {
     }
 
     @Test
+    @Remedy("Catch ServerBusyException, respond with an error, and query the server again for the next request.")
     void respondsWhileAndAfterTheServerIsBusy() throws Exception {
         ManagementPlugin plugin = start();
         server.enter(ManagedServerStub.Phase.BUSY);

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Contract test for a {@link MetricsExporter}: it exports every metric, and tolerates a server that has no metrics yet.
  */
-@Remedy("Export every metric of the WatchedServer, and query it again after a failure or an empty result.")
 public abstract class MetricsExporterContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -137,6 +136,7 @@ public abstract class MetricsExporterContract {
     }
 
     @AfterEach
+    @Remedy("Let close() release the plugin's resources without throwing, also when it is called again.")
     void closeExporters() {
         exporters.forEach(MetricsExporter::close);
     }
@@ -152,6 +152,7 @@ public abstract class MetricsExporterContract {
     }
 
     @Test
+    @Remedy("Export the name and the value of every metric, of each type.")
     void everyMetricIsExported() throws Exception {
         List<String> words = new ArrayList<>(List.of("first_gauge", "waiting_time", "last_counter"));
         for (int i = 0; i <= 3; i++) {
@@ -161,11 +162,13 @@ public abstract class MetricsExporterContract {
     }
 
     @Test
+    @Remedy("Query the WatchedServer for each export, also after an empty result.")
     void aServerWithoutMetricsIsQueriedAgain() throws Exception {
         assertExported(start(later(List::of)), List.of("first_gauge"));
     }
 
     @Test
+    @Remedy("Catch ServerBusyException, and query the WatchedServer again for the next export.")
     void anUnresponsiveServerDoesNotStopTheExporter() throws Exception {
         Supplier<List<Metric>> busy = later(() -> {
             throw new ServerBusyException("busy");

@@ -1,7 +1,6 @@
 package io.zookit.tck;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.kernel.PackagingCheck;
 import java.nio.file.Files;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The directory exists only after the package phase, so run this as an integration test.
  */
-@Remedy("Correct each listed problem in pom.xml, module-info.java or META-INF/services, and run mvn verify.")
 public abstract class PluginPackagingContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -36,11 +34,17 @@ public abstract class PluginPackagingContract {
     protected abstract Path pluginDirectory();
 
     @Test
+    @Remedy("Correct each listed problem in the build file, module-info.java or META-INF/services.")
     void theDirectoryIsAPluginThatCanBeShipped(@TempDir Path workDirectory) {
         Path directory = pluginDirectory().toAbsolutePath();
-        assertTrue(
-                Files.isDirectory(directory),
-                () -> directory + " does not exist. Run this contract after the package phase, which creates it.");
+        requireBuilt(directory);
         assertEquals("", String.join(System.lineSeparator(), PackagingCheck.check(directory, workDirectory)));
+    }
+
+    static void requireBuilt(Path directory) {
+        RuleViolation.require(
+                Files.isDirectory(directory),
+                directory + " does not exist",
+                "Run this contract after the package phase, which creates the directory.");
     }
 }

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>The sample requests run against a tree with the znodes {@code /sample}, {@code /sample/child} and {@code /sample/child/leaf}.
  */
-@Remedy("Derive each response only from the request and the results that the server passes in.")
 public abstract class ProtocolExtensionContract {
 
     @RegisterExtension
@@ -111,6 +110,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Derive the response only from the request and the tree, and give a sample that succeeds.")
     void aReadSucceedsAndCanBeRepeated() {
         forEach(extension().reads(), (sample, read) -> {
             List<Object> first = run(read, new SampleTree(Visibility.OPEN, 1));
@@ -153,6 +153,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("In respond(), use only the request and the given changes, and no field that execute() sets.")
     void theResponseToAWriteDoesNotDependOnWhereItWasExecuted() {
         var writes = extension().writes();
         forEach(writes, (sample, write) -> {

@@ -32,8 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>Optional, for storages that keep their log in several files.
  */
-@Remedy(
-        "In a purge or a retirement, remove only files that recovery does not need, oldest first, and stop at a failure.")
 public abstract class PurgeContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -80,6 +78,7 @@ public abstract class PurgeContract {
      * The disk temporarily fails to make deletions durable. The log is purged again later, and then the power fails.
      */
     @Test
+    @Remedy("In purgeBefore(), delete the oldest file first, and throw StorageException at the first failure.")
     void aPurgeThatFailsLeavesNoHole() {
         for (int cut = 1; cut <= POWER_CUTS; cut++) {
             SimulatedDisk disk = new SimulatedDisk();
@@ -102,6 +101,7 @@ public abstract class PurgeContract {
 
     /** Deletions that are not synced may leave gaps, but only in the purged part. */
     @Test
+    @Remedy("Let open() and unbrokenFrom() accept a gap that an interrupted purge left before the snapshot.")
     void aPowerFailureInALargePurgeKeepsTheNeededRecords() {
         int last = 4 * LAST;
         SimulatedDisk disk = new SimulatedDisk();
@@ -161,6 +161,7 @@ public abstract class PurgeContract {
     }
 
     @Test
+    @Remedy("Tolerate files that another process has purged, in firstZxid(), in readers and in later purges.")
     void aServerContinuesAndRestartsAfterAnExternalPurge() {
         SimulatedDisk disk = new SimulatedDisk();
         try (Storage server = openOn(disk);
@@ -221,6 +222,7 @@ public abstract class PurgeContract {
     }
 
     @Test
+    @Remedy("In retire(), move the committed records to the archive, and keep them until purgeBefore().")
     void retiredRecordsAreOnlyInTheArchiveUntilTheyArePurged() {
         assumeRetiredLog();
         SimulatedDisk disk = new SimulatedDisk();
@@ -240,6 +242,7 @@ public abstract class PurgeContract {
     }
 
     @Test
+    @Remedy("Make retire() a series of durable steps that a later call can repeat.")
     void aRetirementCanBeRepeatedAfterThePowerFailedAtAnyCall() {
         assumeRetiredLog();
         boolean interrupted = true;

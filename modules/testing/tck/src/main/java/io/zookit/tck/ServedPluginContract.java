@@ -2,7 +2,6 @@ package io.zookit.tck;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code io.zookit:zookit-junit}, which supplies the server, as a test dependency. Storage plugins should extend
  * {@link ServedStorageContract} instead.
  */
-@Remedy("Return the plugin's required settings from configuration(), and correct the error in the server's output.")
 public abstract class ServedPluginContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -55,8 +53,10 @@ public abstract class ServedPluginContract {
         try (MinimalClient client = new MinimalClient(connect(server.port()))) {
             requests.send(client);
         } catch (IOException lost) {
-            throw new AssertionError(
-                    "the connection to the server failed with " + lost + ". " + server.failure(), lost);
+            throw new RuleViolation(
+                    "the connection to the server failed with " + lost + ". " + server.failure(),
+                    "Correct the error that the server reports, here or in the output of this test.",
+                    lost);
         }
     }
 
@@ -78,9 +78,7 @@ public abstract class ServedPluginContract {
 
     private void installPlugins() throws IOException {
         Path plugin = pluginDirectory().toAbsolutePath();
-        assertTrue(
-                Files.isDirectory(plugin),
-                () -> plugin + " does not exist. Run this contract after the package phase, which creates it.");
+        PluginPackagingContract.requireBuilt(plugin);
         ServerProcess.install(plugin, home, configuration());
     }
 
@@ -93,11 +91,15 @@ public abstract class ServedPluginContract {
 
     final ServerProcess start() throws IOException {
         ServerProcess server = startedOrNot();
-        assertTrue(server.isReady(), () -> "the server has not started: " + server.output());
+        RuleViolation.require(
+                server.isReady(),
+                "the server has not started: " + server.output(),
+                "Correct the error in this output. Return required settings from configuration(), and bundle each library.");
         return server;
     }
 
     @Test
+    @Remedy("Pass the clients' data on unchanged, and let close() return without throwing. Check whileItServes().")
     void aServerServesWithThePluginAndStopsCleanly() throws Exception {
         try (ServerProcess server = start()) {
             withClient(server, client -> {

@@ -2,7 +2,6 @@ package io.zookit.tck;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
     protected ServedStorageContract() {}
 
     @Test
-    @Remedy("Commit before sync() returns, recover in open(), and bundle each library that the engine loads.")
+    @Remedy("Commit before sync() returns, recover in open(), and correct any error that the server reports.")
     void acknowledgedWritesSurviveAKill() throws IOException {
         int written = 0;
         for (int round = 0; round < ROUNDS; round++) {
@@ -74,11 +73,12 @@ public abstract class ServedStorageContract extends ServedPluginContract {
     }
 
     @Test
-    @Remedy("In open(), take a DirectoryLock before any other access, and hold it until close().")
+    @Remedy("Commit before sync() returns, recover in open(), and change nothing after a refused open().")
     void aSecondServerWithTheSameDataIsRefused() throws IOException {
         try (ServerProcess first = start()) {
             try (ServerProcess second = startedOrNot()) {
-                assertFalse(second.isReady(), "two servers have the same data open: the storage has to lock its files");
+                RuleViolation.require(
+                        !second.isReady(), "two servers have the same data open", StorageFilesContract.LOCK_REMEDY);
             }
             withClient(first, client -> {
                 client.create(path(0), data(0));

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Contract test for a {@link SessionExpiry}: every idle session expires exactly once, and never early. */
-@Remedy(
-        "In expired(), report and forget each session whose last touch() has timed out, unless remove() has followed it.")
 public abstract class SessionExpiryContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -44,6 +42,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("Without sessions, return Long.MAX_VALUE from nextDeadlineMillis() and -1 from deadlineMillis().")
     void aNewInstanceTracksNoSessions() {
         SessionExpiry expiry = create();
         assertEquals(Long.MAX_VALUE, expiry.nextDeadlineMillis());
@@ -53,6 +52,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("Round a deadline up, compute it as a long, and report the session from exactly that time on.")
     void anIdleSessionExpiresAfterItsTimeoutAndNotBefore() {
         for (int timeout : new int[] {1, 999, 1_000, 4_000, 40_000, Integer.MAX_VALUE}) {
             SessionExpiry expiry = create();
@@ -74,6 +74,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In expired(), forget each session that you report.")
     void anExpiredSessionIsNoLongerTracked() {
         SessionExpiry expiry = create();
         expiry.touch(1, 4_000, START);
@@ -84,6 +85,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In touch(), replace the session's deadline with the current time plus the timeout.")
     void aTouchRestartsTheTimeout() {
         SessionExpiry expiry = create();
         for (long now = START; now < START + 60_000; now += 700) {
@@ -94,6 +96,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In touch(), apply the given timeout, even if it makes the deadline earlier.")
     void theLastTouchSetsTheTimeout() {
         SessionExpiry expiry = create();
         expiry.touch(1, 40_000, START);
@@ -105,6 +108,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In remove(), delete the session's deadline, and ignore an unknown session.")
     void aRemovedSessionNeverExpires() {
         SessionExpiry expiry = create();
         expiry.touch(1, 4_000, START);
@@ -168,6 +172,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In expired(), report all sessions that are due, each once.")
     void manySessionsExpireAtOnce() {
         SessionExpiry expiry = create();
         for (long id = 1; id <= 100_000; id++) {
@@ -179,6 +184,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In expired(), report each session whose last touch() has timed out, unless remove() followed it.")
     void randomHistoriesExpireWithinTheAllowedTime() {
         for (long seed = 1; seed <= 20; seed++) {
             new History(seed).run();

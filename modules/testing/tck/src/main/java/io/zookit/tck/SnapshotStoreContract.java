@@ -17,7 +17,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for a {@link SnapshotStore}: a snapshot is either complete and unchanged, or absent. */
-@Remedy("In read(), repeat exactly the calls that the writer received, in order and whatever their size.")
 public abstract class SnapshotStoreContract extends StorageContract {
     /** The timestamp resolution of the coarsest file systems. */
     private static final long FILE_TIME_MILLIS = 2_000;
@@ -62,6 +61,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In read(), repeat exactly the calls that the writer received, in order, also after open().")
     void aSnapshotIsReadAsItWasWritten() {
         write(7, 500);
         assertReadable(7, 500);
@@ -80,6 +80,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
 
     /** Applies only to a store that accepts blocks. */
     @Test
+    @Remedy("Store each block that the writer receives unchanged, or return false from acceptsBlocks().")
     void blocksCanBeCopiedWithoutDecoding() {
         write(7, 2_000);
         try (SnapshotWriter writer = snapshots().write(8)) {
@@ -92,6 +93,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Write out all buffers in end(), and read records that span two buffers.")
     void aLargeSnapshotIsReadAsItWasWritten() {
         write(8, 20_000);
         fixture().reopen();
@@ -115,6 +117,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Accept the zxid 0, a snapshot without znodes, and end(null).")
     void anEmptySnapshotIsValid() {
         try (SnapshotWriter writer = writer(0)) {
             writer.end(null);
@@ -126,6 +129,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Store the remaining bytes of the buffer, even if they exceed your own buffer or block.")
     void dataOfEverySizeIsKept() {
         int[] sizes = {0, 1, 30_000, 32_000, 32_500, 32_600, 32_700, 33_000, 65_536, 1_000_000, 5, 3_000_000, 1};
         WrittenSnapshot expected = new WrittenSnapshot();
@@ -144,6 +148,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Use 32 bits for the length of a path and the size of an ACL, and accept an empty ACL.")
     void longPathsAndAccessListsAreKept() {
         WrittenSnapshot expected = new WrittenSnapshot();
         Random random = new Random(2);

@@ -22,7 +22,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for the archive through which history queries read a storage: its own, or the server's default. */
-@Remedy("Make the archive's segments() and read() reflect exactly the synced records that the log has now.")
 public abstract class StorageArchiveContract extends StorageContract {
     private static final int BODY_BYTES = 300;
 
@@ -65,6 +64,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("List every file of the log in segments(), oldest first, and read its synced records.")
     void theSegmentsHoldAllSyncedRecordsInOrder() {
         assertEquals(List.of(), archived());
         writeThreeFiles();
@@ -95,6 +95,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Look up the segments and their ends again after truncateAfter(), instead of caching them.")
     void truncatedRecordsAreGone() {
         writeThreeFiles();
         storage().log().truncateAfter(15);

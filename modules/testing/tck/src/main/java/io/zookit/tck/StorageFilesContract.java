@@ -1,9 +1,8 @@
 package io.zookit.tck;
 
+import static io.zookit.tck.RuleViolation.require;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +35,13 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link #syncsInNativeCode}. That test requires Linux and is skipped elsewhere. Another one kills the process. A storage that writes through
  * {@code io.zookit.disk} can use {@link CrashContract}, which covers every call.
  */
-@Remedy("In open(), take a DirectoryLock before any other access, and hold it until close().")
 public abstract class StorageFilesContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
+
+    /** Only a {@link Storage} can lack the lock, because the server locks the directories of a byte storage. */
+    static final String LOCK_REMEDY =
+            "In open(), take a DirectoryLock before any other access, and hold it until close().";
 
     private static final String NATIVE_HINT =
             "if the engine syncs in native code, as SQLite and RocksDB do, override syncsInNativeCode() in this test";
@@ -99,7 +102,15 @@ public abstract class StorageFilesContract {
         return place;
     }
 
+    /** Precedes each test, which would otherwise report data outside the directories as a missing lock or sync. */
+    @BeforeEach
+    @Remedy("Commit in sync() and put(), and find the existing data in open().")
+    void theDataIsInTheDirectories() throws IOException {
+        new LocalDataCheck((data, log) -> PluginUnderTest.create(provider(), settings(), data, log)).run(directory);
+    }
+
     @Test
+    @Remedy("Release the files in close(), and change nothing in close() after a refused open().")
     void aSecondStorageOfTheSameProcessIsRefusedAndHarmsNothing() throws IOException, InterruptedException {
         Path place = newPlace("shared");
         try (Storage first = newStorage(place)) {
@@ -107,12 +118,13 @@ public abstract class StorageFilesContract {
             first.values().put("epoch", new byte[] {1});
             assertRefused(place);
             first.values().put("epoch", new byte[] {2});
-            Process other = start(place);
+            Process other = start(place, ProcessBuilder.Redirect.DISCARD);
             other.getOutputStream().close();
-            assertTrue(
+            require(
                     other.waitFor() != 0,
                     "a failed second open released the lock of the first storage: a process loses its locks on a file"
-                            + " when it closes any descriptor of that file. DirectoryLock in zookit-disk opens the file only once");
+                            + " when it closes any descriptor of that file",
+                    "Open the lock's file only once in a process, as DirectoryLock in zookit-disk does.");
         }
         try (Storage next = newStorage(place)) {
             next.open();
@@ -121,33 +133,34 @@ public abstract class StorageFilesContract {
     }
 
     /** Starts a process that opens the storage and writes some data. */
-    private Process start(Path place) throws IOException {
+    private Process start(Path place, ProcessBuilder.Redirect errors) throws IOException {
         return new ProcessBuilder(
                         StorageProcess.command(List.of(), provider(), settings(), data(place), log(place), 1, 5))
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(errors)
                 .start();
     }
 
     private void assertRefused(Path place) {
         Storage second = newStorage(place);
         try {
-            assertThrows(
-                    StorageException.class,
-                    second::open,
-                    "two storages have the same files open: each has to lock them");
+            assertThrows(StorageException.class, second::open);
+        } catch (AssertionError accepted) {
+            throw new RuleViolation(
+                    "a second storage has not refused the same files with a StorageException", LOCK_REMEDY, accepted);
         } finally {
             second.close();
         }
     }
 
     @Test
+    @Remedy("Commit before sync() and put() return, recover in open(), and use no lock that outlives its process.")
     void aStorageOfAnotherProcessIsRefusedUntilThatProcessIsGone() throws IOException, InterruptedException {
         Path place = newPlace("shared");
-        Process holder = start(place);
+        Process holder = start(place, ProcessBuilder.Redirect.INHERIT);
         try {
             BufferedReader output =
                     new BufferedReader(new InputStreamReader(holder.getInputStream(), StandardCharsets.UTF_8));
-            assertEquals(StorageProcess.OPEN, output.readLine(), "the output of the storage process");
+            requireProcess(StorageProcess.OPEN.equals(output.readLine()));
             assertRefused(place);
         } finally {
             holder.destroyForcibly().waitFor();
@@ -195,8 +208,15 @@ public abstract class StorageFilesContract {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertTrue(begun >= calls, "the storage's process has failed; see its output");
+        requireProcess(begun >= calls);
         return begun;
+    }
+
+    private static void requireProcess(boolean succeeded) {
+        require(
+                succeeded,
+                "the storage's process has failed",
+                "Correct the error in the output of this test. The provider needs a public constructor without parameters.");
     }
 
     @Test
@@ -221,9 +241,12 @@ public abstract class StorageFilesContract {
                         options -> StorageProcess.command(
                                 options, provider(), settings(), data(place), log(place), current, STEPS),
                         cuts)) {
-                    assertTrue(process.run(StorageProcess.OPEN), "the storage's process has failed; see its output");
+                    requireProcess(process.run(StorageProcess.OPEN));
                 }
-                assertTrue(cuts.states > STEPS / 2, "only " + cuts.states + " states were tried; " + NATIVE_HINT);
+                require(
+                        cuts.states > STEPS / 2,
+                        "only " + cuts.states + " states were tried",
+                        "Force the files in Java or, " + NATIVE_HINT + ".");
             }
         }
     }

@@ -72,7 +72,8 @@ final class TimeLimitedContract implements InvocationInterceptor {
         } catch (TimeoutException late) {
             throw overdue(rule, thread);
         } catch (ExecutionException failure) {
-            throw judged(rule, FailureText.remedy(method), Objects.requireNonNullElse(failure.getCause(), failure));
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            throw judged(rule, FailureText.remedy(method, cause), cause);
         } finally {
             thread.interrupt();
         }

@@ -20,10 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests for closing connections and transports. Every test also checks that closed() is called exactly once. */
-@Remedy(
-        "In close(), write the pending bytes for a limited time. Call closed() once, and confine a failure to its connection.")
 interface TransportClosing extends TransportRules {
     @Test
+    @Remedy("Call closed() at the end of the stream, and then ignore send(), resumeReading() and close().")
     default void noticesThatTheClientCloses() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.NOTE_ALL);
         LoopbackClient client = listen(pipeline).connect();
@@ -39,6 +38,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Call closed() if a read fails.")
     default void noticesThatTheClientResets() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.NOTE_ALL);
         LoopbackClient client = listen(pipeline).connect();
@@ -50,6 +50,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("If a write fails, discard the pending bytes and call closed().")
     default void noticesAResetWhileBytesArePending() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         LoopbackClient client = listen(pipeline).connect();
@@ -62,6 +63,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("In abort(), discard the pending bytes, close the socket and call closed().")
     default void abortEndsAConnectionWithPendingBytes() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.connection().send(ByteBuffer.allocate(TransportStopping.MORE_THAN_SOCKETS_HOLD));
@@ -77,6 +79,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("After close(), write the pending bytes before you close the socket, and ignore send().")
     default void writesWhatWasSentBeforeClose() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.connection().send(ByteBuffer.allocate(TransportStopping.MORE_THAN_SOCKETS_HOLD));
@@ -92,6 +95,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Make close() thread-safe and repeatable, and queue it behind the earlier calls of send().")
     default void anotherThreadMaySendAndClose() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);
@@ -106,6 +110,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("After close(), shut down the output and discard the input. Unread input would reset the connection.")
     default void unreadBytesDoNotCostTheClientItsLastReply() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note("stopped");
@@ -127,6 +132,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Do not call received() after close(), even after resumeReading().")
     default void deliversNothingAfterClose() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note(ServedConnection.take(bytes, 1));
@@ -151,6 +157,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("After close(), wait for the client for a limited time, and then close the socket.")
     default void cutsOffAClientThatNeitherReadsNorCloses() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);
@@ -168,6 +175,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("At the end of the stream, call batchEnded() and write its output before you close the connection.")
     default void answersAClientThatHasFinishedItsSide() throws Exception {
         List<ServedConnection> due = new ArrayList<>();
         ScriptedPipeline pipeline = new ScriptedPipeline(
@@ -191,6 +199,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("While reading is stopped, keep the connection open and writable, even at the end of the stream.")
     default void answersLaterWhileReadingIsStopped() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note(ServedConnection.take(bytes, 1));
@@ -216,6 +225,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Deliver all buffered input before you act on the end of the stream.")
     default void losesNothingThatWasSentBeforeTheClientFinished() throws Exception {
         // This fits in the receive buffer, so the end of the stream arrives while reading is paused.
         int total = 40_000;
@@ -243,6 +253,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("After resumeReading(), deliver the unconsumed bytes, and then act on the end of the stream.")
     default void resumingAfterTheClientHasFinishedDeliversTheRestAndCloses() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note(ServedConnection.take(bytes, 1));
@@ -261,6 +272,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Catch an exception from received(), and close only that connection.")
     default void aFailingReceiverLosesItsConnectionOnly() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             if (bytes.get(bytes.position()) == '!') {
@@ -282,6 +294,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Catch an exception from opened(), close that connection, and continue to accept others.")
     default void aFailingHandlerLosesTheConnectionOnly() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.ECHO);
         ConnectionHandler failsFirst = new ConnectionHandler() {
@@ -311,6 +324,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("In the transport's close(), stop listening, write the pending bytes, and close all connections.")
     default void closingTheTransportWritesWhatWasSentAndClosesAll() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);
@@ -330,6 +344,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("In the transport's close(), abort the connections that remain after a time limit.")
     default void closingTheTransportDoesNotWaitForeverForAClientThatDoesNotRead() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);
@@ -343,6 +358,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Let the transport's close() work before start() and twice, and drop later tasks.")
     default void aTransportThatNeverStartedCanBeClosed() {
         Transport transport = bench().transport(provider());
         transport.close();
@@ -353,6 +369,7 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    @Remedy("Remove a closed connection from all collections, timers and selection keys.")
     default void forgetsClosedConnections() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.ECHO);
         TransportBench.Listening listening = listen(pipeline);

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Tests for outbound connections. They are skipped for a transport that has none. */
-@Remedy("In connect(), pass either the connection or the failure to its callback.")
 interface TransportConnecting extends TransportRules {
     @Test
+    @Remedy("In connect(), pass the connection to the callback, and then serve it like an accepted one.")
     default void exchangesBytesOnAnOutboundConnection() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             BlockingQueue<String> events = connectTo(server.getLocalSocketAddress());
@@ -35,6 +35,7 @@ interface TransportConnecting extends TransportRules {
     }
 
     @Test
+    @Remedy("In connect(), pass a failure to the callback instead of throwing it.")
     default void reportsARefusedOutboundConnection() throws Exception {
         try (Socket notListening = new Socket()) {
             notListening.bind(TransportBench.anyPort());

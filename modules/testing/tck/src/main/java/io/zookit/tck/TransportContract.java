@@ -70,6 +70,7 @@ public abstract class TransportContract
     }
 
     @AfterEach
+    @Remedy("Correct any listed call of the handler or receiver, call closed() once, and join all threads in close().")
     final void cleanUp() throws Exception {
         bench.close();
     }

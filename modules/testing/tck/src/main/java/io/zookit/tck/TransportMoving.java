@@ -16,9 +16,9 @@ import org.opentest4j.TestAbortedException;
  * Tests for rebinding a running transport to another address. A transport that cannot rebind must report that and keep
  * serving.
  */
-@Remedy("In listenAt(), keep the open connections, and keep the old address if the new one fails.")
 interface TransportMoving extends TransportRules {
     @Test
+    @Remedy("In listenAt(), replace only the listening socket, and keep the open connections.")
     default void listensElsewhereAndKeepsItsConnections() throws Exception {
         TransportBench.Listening before = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
         LoopbackClient early = before.connect();
@@ -39,6 +39,7 @@ interface TransportMoving extends TransportRules {
     }
 
     @Test
+    @Remedy("If listenAt() cannot bind, keep the old address, and throw a TransportException that names the new.")
     default void goesOnWhereItListensWhenTheNewAddressIsTaken() throws Exception {
         TransportBench.Listening before = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -54,6 +55,7 @@ interface TransportMoving extends TransportRules {
     }
 
     @Test
+    @Remedy("In listenAt(), close the old socket before you bind if both addresses have the same port.")
     default void mayListenAtTheSamePortOfAnotherAddress() throws Exception {
         TransportBench.Listening before = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
         int port = before.address().getPort();
@@ -64,6 +66,7 @@ interface TransportMoving extends TransportRules {
     }
 
     @Test
+    @Remedy("Throw from listenAt() before start().")
     default void cannotListenElsewhereBeforeItListens() {
         assertThrows(RuntimeException.class, () -> bench().transport(provider()).listenAt(TransportBench.anyPort()));
     }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
  * Tests for receiving: no bytes are lost, added or reordered; unconsumed bytes are kept; the transport signals the end
  * of each batch of input.
  */
-@Remedy("Pass the unconsumed bytes to received() before newer ones, and call batchEnded() before you wait.")
 interface TransportReceiving extends TransportRules {
     /** Echoes complete frames, each consisting of a four-byte length and a body. */
     ServedConnection.Script ECHO_FRAMES = (served, bytes) -> {
@@ -26,6 +25,7 @@ interface TransportReceiving extends TransportRules {
     };
 
     @Test
+    @Remedy("Keep the bytes that received() leaves, and append newer ones behind them.")
     default void deliversExactlyWhatWasSentHoweverItIsCut() throws Exception {
         TransportBench.Listening listening = listen(new ScriptedPipeline(ECHO_FRAMES));
         for (long seed = 1; seed <= 5; seed++) {
@@ -53,6 +53,7 @@ interface TransportReceiving extends TransportRules {
     }
 
     @Test
+    @Remedy("Pass the unconsumed bytes to received() again, together with newer ones, and only when those arrive.")
     default void offersWhatWasLeftFollowedByNewerBytes() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note(ServedConnection.peek(bytes));
@@ -73,6 +74,7 @@ interface TransportReceiving extends TransportRules {
     }
 
     @Test
+    @Remedy("Collect the unconsumed bytes across any number of reads.")
     default void keepsAFrameThatComesInThousandsOfPieces() throws Exception {
         LoopbackClient client = listen(new ScriptedPipeline(ECHO_FRAMES)).connect();
         byte[] frame = new byte[4 + 3_000];
@@ -87,6 +89,7 @@ interface TransportReceiving extends TransportRules {
     }
 
     @Test
+    @Remedy("Enlarge the input buffer if received() consumes nothing of a full one.")
     default void keepsAFrameOfSeveralMegabytes() throws Exception {
         LoopbackClient client = listen(new ScriptedPipeline(ECHO_FRAMES)).connect();
         byte[] frame = new byte[4 + 5_000_000];
@@ -100,6 +103,7 @@ interface TransportReceiving extends TransportRules {
     }
 
     @Test
+    @Remedy("Call batchEnded() after the calls of received(), and write its output before you wait.")
     default void endsTheBatchAfterItsDeliveriesAndBeforeItWaits() throws Exception {
         List<ServedConnection> due = new ArrayList<>();
         ScriptedPipeline pipeline = new ScriptedPipeline(
@@ -120,6 +124,7 @@ interface TransportReceiving extends TransportRules {
     }
 
     @Test
+    @Remedy("Keep the unconsumed input and the output of each connection apart, and block on none.")
     default void serves200ConnectionsAtOnce() throws Exception {
         TransportBench.Listening listening = listen(new ScriptedPipeline(ECHO_FRAMES));
         List<LoopbackClient> clients = new ArrayList<>();

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests for sending: data is copied immediately and sent in order, from any thread, without waiting for a later event.
  */
-@Remedy("Make send() thread-safe. Copy the bytes without changing the buffer, and write them in order.")
 interface TransportSending extends TransportRules {
     @Test
+    @Remedy("In send(), copy the remaining bytes of any kind of buffer, without changing its position.")
     default void copiesWhatIsSentAndMovesNothing() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             sendAndOverwrite(served.connection());
@@ -50,6 +50,7 @@ interface TransportSending extends TransportRules {
     }
 
     @Test
+    @Remedy("If another thread calls send(), queue the bytes in order, and wake the connection's thread.")
     default void oneForeignThreadsSendsLeaveInOrder() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         LoopbackClient client = listen(pipeline).connect();
@@ -67,6 +68,7 @@ interface TransportSending extends TransportRules {
     }
 
     @Test
+    @Remedy("Use one queue for the calls of send() from all threads, including the transport's own.")
     default void sendsOfThreadsThatHandOverLeaveInOrder() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);
@@ -101,6 +103,7 @@ interface TransportSending extends TransportRules {
     }
 
     @Test
+    @Remedy("Make send() and pendingBytes() thread-safe, and never interleave the bytes of two calls.")
     default void manyThreadsMaySendAtOnce() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.ECHO);
         TransportBench.Listening listening = listen(pipeline);
@@ -138,6 +141,7 @@ interface TransportSending extends TransportRules {
     }
 
     @Test
+    @Remedy("In send(), leave the position and the limit of the buffer unchanged.")
     default void oneBufferMayGoToManyConnections() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);
@@ -156,6 +160,7 @@ interface TransportSending extends TransportRules {
     }
 
     @Test
+    @Remedy("Write large and small messages in the order of send(), and resume a partial write.")
     default void largeAndSmallSendsMix() throws Exception {
         ByteBuffer expected = ByteBuffer.allocate(4_000_000);
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
@@ -179,6 +184,7 @@ interface TransportSending extends TransportRules {
     }
 
     @Test
+    @Remedy("Write the pending output after the tasks of execute(), before you wait.")
     default void aTasksSendsLeaveWithoutFurtherTraffic() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.TAKE_ALL);
         TransportBench.Listening listening = listen(pipeline);

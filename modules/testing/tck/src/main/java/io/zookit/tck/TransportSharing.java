@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
  * Tests for sending buffers whose content never changes. A transport may send such a buffer without copying it, or copy
  * it like any other data.
  */
-@Remedy("Queue the bytes of sendUnchanging() in order with those of send(), with a position for each connection.")
 interface TransportSharing extends TransportRules {
     @Test
+    @Remedy("Queue the bytes of sendUnchanging() in order with those of send(), without changing the buffer.")
     default void whatNeverChangesLeavesInOrderWithWhatWasCopied() throws Exception {
         Random random = new Random(11);
         byte[] all = new byte[8 << 20];
@@ -49,6 +49,7 @@ interface TransportSharing extends TransportRules {
     }
 
     @Test
+    @Remedy("In sendUnchanging(), keep a separate position for each connection.")
     default void oneArrayServesManyClientsThatReadWhenTheyLike() throws Exception {
         byte[] shared = new byte[TransportStopping.MORE_THAN_SOCKETS_HOLD / 4];
         new Random(13).nextBytes(shared);
@@ -65,6 +66,7 @@ interface TransportSharing extends TransportRules {
     }
 
     @Test
+    @Remedy("Do not count the bytes of sendUnchanging() toward the output that pauses reading.")
     default void aClientIsReadFromWhileItLeavesUnreadWhatNeverChanges() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.NOTE_ALL);
         LoopbackClient client = listen(pipeline).connect();

@@ -20,16 +20,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests for binding, accepting connections and running tasks. */
-@Remedy(
-        "In start(), return the bound address, or throw a TransportException that names it. Run the tasks of execute() in order.")
 interface TransportStarting extends TransportRules {
     @Test
+    @Remedy("Return lowercase letters, digits and dashes from id(), and do not override kind().")
     default void isATransportWithAnId() {
         assertEquals(PluginKind.TRANSPORT, provider().kind());
         assertTrue(provider().id().matches("[a-z0-9-]+"), provider().id());
     }
 
     @Test
+    @Remedy("In start(), return the address that the socket is bound to, and accept connections there.")
     default void bindsAnyFreePortAndSaysWhich() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.ECHO);
         TransportBench.Listening listening = listen(pipeline);
@@ -40,6 +40,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("Return the socket's remote and local addresses from peer(), and no certificates without TLS.")
     default void knowsBothEndsOfAConnection() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.ECHO);
         TransportBench.Listening listening = listen(pipeline);
@@ -51,6 +52,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("In peer(), convert an IPv4-mapped address to an Inet4Address.")
     default void showsAnIpv4ClientOfTheWildcardAddressAsIpv4() throws Exception {
         bench().assumePlainTcp();
         ScriptedPipeline pipeline = new ScriptedPipeline(ServedConnection.Script.ECHO);
@@ -62,6 +64,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("Throw a TransportException with the address and the words \"in use\", and allow another start().")
     default void saysWhichAddressIsInUseAndMayBeTriedAgain() throws Exception {
         bench().assumePlainTcp();
         TransportBench.Listening first = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
@@ -80,6 +83,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("If start() cannot bind, throw a TransportException that names the address.")
     default void saysWhichAddressIsNotOfThisMachine() throws Exception {
         bench().assumePlainTcp();
         Transport transport = bench().transport(provider());
@@ -93,6 +97,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("In start(), throw a TransportException that names an unresolved host.")
     default void saysWhichHostNameIsUnknown() {
         bench().assumePlainTcp();
         Transport transport = bench().transport(provider());
@@ -108,6 +113,7 @@ interface TransportStarting extends TransportRules {
      * transport here, because the default settings provide no keys.
      */
     @Test
+    @Remedy("Without keys, throw from prepareSecure() and startSecure(), and still allow start().")
     default void saysThatItCannotServeByTlsAndServesTheOthers() throws Exception {
         Transport transport = bench().transport(provider());
         assertThrows(RuntimeException.class, transport::prepareSecure);
@@ -119,6 +125,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("Throw IllegalStateException from a second start().")
     default void listensOnce() {
         TransportBench.Listening listening = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
         assertThrows(
@@ -129,6 +136,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("Share no threads or static state between instances.")
     default void twoTransportsServeSideBySide() throws Exception {
         bench().assumePlainTcp();
         TransportBench.Listening one = listen(new ScriptedPipeline((served, bytes) -> {
@@ -151,6 +159,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("Run the tasks of execute() in order on one thread of the transport, also before start().")
     default void runsTasksInOrderOnOneThreadBeforeAndAfterStart() throws Exception {
         Transport transport = bench().transport(provider());
         BlockingQueue<Thread> ran = new LinkedBlockingQueue<>();
@@ -176,6 +185,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("After close(), let execute() drop the task without throwing.")
     default void dropsTasksOnceClosed() throws Exception {
         TransportBench.Listening listening = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
         listening.transport().close();
@@ -185,6 +195,7 @@ interface TransportStarting extends TransportRules {
     }
 
     @Test
+    @Remedy("Catch and log an exception from a task of execute().")
     default void aFailingTaskHarmsNobodyElse() throws Exception {
         TransportBench.Listening listening = listen(new ScriptedPipeline(ServedConnection.Script.ECHO));
         listening.transport().execute(() -> {

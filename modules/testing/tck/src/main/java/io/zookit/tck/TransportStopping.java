@@ -9,8 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests for backpressure: reading pauses at the pipeline's request, or when the peer does not read its responses. */
-@Remedy(
-        "Stop reading when received() returns false or output accumulates. After resumeReading(), deliver the rest again.")
 interface TransportStopping extends TransportRules {
     /** More than the socket buffers of both sides can hold. */
     int MORE_THAN_SOCKETS_HOLD = 24 << 20;
@@ -19,6 +17,7 @@ interface TransportStopping extends TransportRules {
     long TAKEN_BYTES_MAX = 48L << 20;
 
     @Test
+    @Remedy("Stop reading when received() returns false. After resumeReading(), deliver the rest again.")
     default void stopsReadingUntilToldToResumeAndOffersTheRestAgain() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note(ServedConnection.peek(bytes));
@@ -44,6 +43,7 @@ interface TransportStopping extends TransportRules {
     }
 
     @Test
+    @Remedy("Do not read from the socket while reading is stopped.")
     default void whileStoppedAFloodIsLeftToTheSystem() throws Exception {
         AtomicBoolean goOn = new AtomicBoolean();
         AtomicLong taken = new AtomicLong();
@@ -69,6 +69,7 @@ interface TransportStopping extends TransportRules {
     }
 
     @Test
+    @Remedy("Remember a resumeReading() that is called during received(), and apply it after that call.")
     default void resumingFromWithinTheCallThatStopsCounts() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.note(ServedConnection.take(bytes, 1));
@@ -86,6 +87,7 @@ interface TransportStopping extends TransportRules {
     }
 
     @Test
+    @Remedy("Pause reading while much output is pending, count it in pendingBytes(), and resume when it drains.")
     default void aClientThatDoesNotReadIsNotReadFrom() throws Exception {
         AtomicLong taken = new AtomicLong();
         AtomicLong mostPending = new AtomicLong();
@@ -112,6 +114,7 @@ interface TransportStopping extends TransportRules {
     }
 
     @Test
+    @Remedy("Track pending output and a false from received() separately, and read only if neither applies.")
     default void bothReasonsToPauseMustGo() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             String taken = ServedConnection.take(bytes, 1);

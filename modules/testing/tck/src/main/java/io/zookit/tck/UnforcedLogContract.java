@@ -19,7 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>Optional, for storages that have such a setting. A storage that always forces its writes fails this test.
  */
-@Remedy("Force a log file through DiskCalls before you start the next, and cut a torn end in open().")
 public abstract class UnforcedLogContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -78,6 +77,7 @@ public abstract class UnforcedLogContract {
     }
 
     @Test
+    @Remedy("Force a log file through DiskCalls only before you start the next, and truncate a torn end in open().")
     void powerLossLeavesAPrefixOfTheLog() {
         int shorter = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -89,6 +89,7 @@ public abstract class UnforcedLogContract {
     }
 
     @Test
+    @Remedy("Write and force all files through the given DiskCalls.")
     void thisTestNoticesAnEndedFileThatWasNotForced() {
         boolean noticed = false;
         for (long seed = 1; seed <= SEEDS && !noticed; seed++) {

@@ -10,7 +10,6 @@ import io.zookit.spi.storage.ValueStore;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for a {@link ValueStore}: after any failure, it holds either the old value or the new one. */
-@Remedy("In get(), return the bytes of the last put() with exactly that name, or null if there was none.")
 public abstract class ValueStoreContract extends StorageContract {
     private static final int VALUE_BYTES_MAX = 64 * 1024;
 
@@ -22,11 +21,13 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In get(), return null for a name that put() has not written.")
     void anUnwrittenValueIsAbsent() {
         assertNull(values().get("acceptedEpoch"));
     }
 
     @Test
+    @Remedy("In get(), return the bytes of the last put(), also an empty array, and also after open().")
     void aValueIsKeptUntilItIsReplaced() {
         for (int size : new int[] {4, 0, 1, VALUE_BYTES_MAX, 10}) {
             byte[] value = LogRecords.record(size, size);
@@ -38,6 +39,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Store each value under its whole name, and match no prefix.")
     void valuesAreIndependent() {
         values().put("one", new byte[] {1, 10, 13, 0});
         values().put("two", new byte[] {2});

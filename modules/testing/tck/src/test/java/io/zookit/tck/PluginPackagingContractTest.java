@@ -51,9 +51,10 @@ class PluginPackagingContractTest {
     @Test
     void aMissingDirectoryIsNamed() {
         Path missing = directory.resolve("missing");
-        AssertionFailedError refusal = assertThrows(
-                AssertionFailedError.class, () -> contract(missing).theDirectoryIsAPluginThatCanBeShipped(directory));
-        assertTrue(refusal.getMessage().startsWith(missing + " does not exist."), refusal.getMessage());
+        RuleViolation refusal = assertThrows(
+                RuleViolation.class, () -> contract(missing).theDirectoryIsAPluginThatCanBeShipped(directory));
+        assertTrue(refusal.getMessage().startsWith(missing + " does not exist"), refusal.getMessage());
+        assertTrue(refusal.remedy().contains("after the package phase"), refusal.remedy());
     }
 
     private Path plugin(String directive) throws Exception {

@@ -1,10 +1,12 @@
 package io.zookit.tck;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.storage.StorageProvider;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -90,8 +92,24 @@ class StorageFilesContractTest {
     @Test
     void aMissingLockIsNoticedInOneProcessAndInTwo() throws Exception {
         StorageFilesContract one = contractOf("channel", false);
-        assertThrows(AssertionError.class, one::aSecondStorageOfTheSameProcessIsRefusedAndHarmsNothing);
+        assertEquals(
+                StorageFilesContract.LOCK_REMEDY,
+                assertThrows(RuleViolation.class, one::aSecondStorageOfTheSameProcessIsRefusedAndHarmsNothing)
+                        .remedy());
         StorageFilesContract two = contractOf("descriptor", false);
-        assertThrows(AssertionError.class, two::aStorageOfAnotherProcessIsRefusedUntilThatProcessIsGone);
+        assertEquals(
+                StorageFilesContract.LOCK_REMEDY,
+                assertThrows(RuleViolation.class, two::aStorageOfAnotherProcessIsRefusedUntilThatProcessIsGone)
+                        .remedy());
+    }
+
+    @Test
+    void lostDataIsNotBlamedOnTheLock() throws Exception {
+        Method rule =
+                StorageFilesContract.class.getDeclaredMethod("aStorageOfAnotherProcessIsRefusedUntilThatProcessIsGone");
+        AssertionError lost = assertThrows(
+                AssertionError.class,
+                contractOf("buffered", true)::aStorageOfAnotherProcessIsRefusedUntilThatProcessIsGone);
+        assertTrue(FailureText.remedy(rule, lost).contains("Commit before sync()"), lost::toString);
     }
 }

@@ -11,6 +11,7 @@ import io.zookit.spi.metrics.MetricsExporterProvider;
 import io.zookit.spi.metrics.WatchedServer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,8 @@ class TimeLimitedContractTest {
     private static final String RULE = "anUnresponsiveServerDoesNotStopTheExporter";
     private static final String VIOLATION_PREFIX =
             "The rule \"an unresponsive server does not stop the exporter\" of MetricsExporterContract is violated: ";
-    private static final String REMEDY = "\nRemedy: "
-            + MetricsExporterContract.class.getAnnotation(Remedy.class).value();
+    private static final String REMEDY =
+            "\nRemedy: Catch ServerBusyException, and query the WatchedServer again for the next export.";
 
     /** Exports nothing. */
     private static final class EmptyExporter implements MetricsExporter {
@@ -114,6 +115,22 @@ class TimeLimitedContractTest {
         assertEquals(
                 VIOLATION_PREFIX + "it threw java.lang.LinkageError: a class is missing" + REMEDY,
                 failure.getMessage());
+    }
+
+    @Test
+    void aKnownCauseReplacesTheRemedyOfTheRule() {
+        String known = failureOf(LONG_LIMIT, () -> {
+                    throw new IllegalStateException(new RuleViolation("lost", "Keep it.", null));
+                })
+                .toString();
+        assertTrue(known.endsWith("\nRemedy: Keep it."), known);
+        String undeclared = failureOf(
+                        LONG_LIMIT,
+                        () -> PluginUnderTest.settings(List.of(), Map.of())
+                                .text("port")
+                                .orElse(""))
+                .toString();
+        assertTrue(undeclared.contains("\nRemedy: Declare each setting"), undeclared);
     }
 
     @Test
