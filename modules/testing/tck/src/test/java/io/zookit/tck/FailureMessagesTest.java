@@ -83,6 +83,7 @@ class FailureMessagesTest {
         // The messages of AuthSchemeContract include their own remedies.
         for (Class<?> contract : List.of(
                 ByteStorageContract.class,
+                RemoteStorageContract.class,
                 StorageFilesContract.class,
                 ServedStorageContract.class,
                 StorageCodecContract.class,
