@@ -1,6 +1,7 @@
 package io.zookit.planner;
 
 import io.zookit.health.Alarm;
+import io.zookit.health.MemberStatus.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ final class Preconditions {
         List<Long> withTool =
                 servers(steps, step -> step.command().containsAll(List.of("zkTool.sh", RemedyAction.CONFIG)));
         List<Long> foreign = members.ids(server ->
-                withTool.contains(server.id()) && server.report().software().instance() == null);
+                withTool.contains(server.id()) && server.report().software().release() == Release.OLDER);
         if (!foreign.isEmpty()) {
             needs.add("This release's zkTool.sh is on the PATH on " + Plan.names(foreign)
                     + ", where ZooKeeper or an earlier release runs.");

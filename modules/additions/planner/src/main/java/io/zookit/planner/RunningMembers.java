@@ -6,6 +6,7 @@ import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus;
 import io.zookit.health.MemberStatus.Note;
+import io.zookit.health.MemberStatus.Release;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
@@ -67,12 +68,16 @@ final class RunningMembers {
         }
     }
 
-    /** Returns whether a server is a shadow. Earlier releases do not report the setting. Their serving shadow is an observer that no voter lists. */
     private static boolean isShadow(Member server, List<Member> all) {
-        Boolean reported = server.report().software().shadow();
-        if (reported != null) {
-            return reported;
-        }
+        return switch (server.report().software().shadow()) {
+            case ON -> true;
+            case OFF -> false;
+            case UNREPORTED -> behavesLikeShadow(server, all);
+        };
+    }
+
+    /** A serving shadow is an observer that no voter lists. */
+    private static boolean behavesLikeShadow(Member server, List<Member> all) {
         Long id = server.id();
         return server.report().waitsFor(WaitReason.SHADOW_WITHOUT_LEADER)
                 || (id != null
@@ -235,15 +240,14 @@ final class RunningMembers {
         return isVoter(id) && membership(id).map(own -> own.weight(id) != 0).orElse(true);
     }
 
-    /**
-     * Returns whether a member has {@code reconfigEnabled} set. Earlier releases and Apache ZooKeeper do not report the setting, but only it gives a
-     * membership a version.
-     */
+    /** Returns whether a member has {@code reconfigEnabled} set. Only that setting gives a membership a version. */
     boolean reconfigEnabled(long id) {
-        Boolean reported = get(id).report().software().reconfigEnabled();
-        return reported == null
-                ? membership(id).filter(members -> members.version() != 0).isPresent()
-                : reported;
+        return switch (get(id).report().software().reconfigEnabled()) {
+            case ON -> true;
+            case OFF -> false;
+            case UNREPORTED ->
+                membership(id).filter(members -> members.version() != 0).isPresent();
+        };
     }
 
     /**
@@ -255,7 +259,7 @@ final class RunningMembers {
             MemberStatus report = get(id).report();
             // Earlier releases omit the version if they withhold the addresses.
             boolean isUnknown =
-                    report.config().isEmpty() && report.software().instance() == null && reconfigEnabled(id);
+                    report.config().isEmpty() && report.software().release() == Release.OLDER && reconfigEnabled(id);
             return isUnknown
                     || report.membership()
                             .filter(own -> Zxid.counter(own.version()) != 0)
@@ -267,14 +271,8 @@ final class RunningMembers {
         return get(id).report().awaitsRepair();
     }
 
-    /** Returns the end of a server's readable log, or 0 if it has no data or reports no zxid. Earlier releases report only what they have applied. */
     static long zxid(Member server) {
-        MemberStatus report = server.report();
-        return Objects.requireNonNullElse(
-                report.data().readableZxid(),
-                Math.max(
-                        Objects.requireNonNullElse(report.data().loggedZxid(), 0L),
-                        Objects.requireNonNullElse(report.data().zxid(), 0L)));
+        return server.report().data().lastZxid();
     }
 
     /** Returns the number of znodes that clients have created. A damaged member has loaded none. */

@@ -88,7 +88,7 @@ public record EnsembleStatus(
 
         /** Returns whether the member has been drained of clients. */
         public boolean draining() {
-            return Boolean.TRUE.equals(report.service().draining());
+            return report.service().drain() == MemberStatus.Drain.DRAINING;
         }
 
         /** Returns whether the query has rejected the member's certificate as revoked. The member may still serve other clients. */

@@ -8,6 +8,7 @@ import io.zookit.wire.WaitReason;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -76,6 +77,38 @@ public record MemberStatus(
         COPYING
     }
 
+    /** Whether a server reports all facts that this release depends on. */
+    public enum Release {
+        /** It does. Each such release reports its {@link Software#instance}. */
+        CURRENT,
+        /** It runs Apache ZooKeeper or an earlier release, or has not reported its own status. */
+        OLDER
+    }
+
+    /** A boolean key of a member's configuration. */
+    public enum Setting {
+        ON,
+        OFF,
+        /** The server is standalone, or its release does not report the key. */
+        UNREPORTED;
+
+        public static Setting of(boolean value) {
+            return value ? ON : OFF;
+        }
+    }
+
+    /** Whether an operator has drained a member. */
+    public enum Drain {
+        DRAINING,
+        NOT_DRAINING,
+        /** The server supports neither draining nor leader transfer, because it is standalone or because of its release. */
+        UNSUPPORTED;
+
+        public static Drain of(boolean draining) {
+            return draining ? DRAINING : NOT_DRAINING;
+        }
+    }
+
     /**
      * The running program and its settings.
      *
@@ -87,27 +120,27 @@ public record MemberStatus(
      * @param shadow the value of {@code shadow.enabled}
      */
     public record Software(
+            Release release,
             @Nullable String version,
             @Nullable String commit,
             @Nullable String storage,
             @Nullable String instance,
             boolean relay,
-            @Nullable Boolean reconfigEnabled,
+            Setting reconfigEnabled,
             boolean autocreate,
-            @Nullable Boolean shadow) {}
+            Setting shadow) {}
 
     /**
      * How the server serves its clients.
      *
      * @param clients the number of client connections
      * @param logStallMillis the time for which the transaction log has made no progress
-     * @param draining {@code null} if the server supports neither draining nor leader transfer
      * @param transfer the result of the last leader transfer that was requested from this member, or {@code pending}
      */
     public record Service(
             @Nullable Long clients,
             long logStallMillis,
-            @Nullable Boolean draining,
+            Drain drain,
             @Nullable String transfer,
             @Nullable PasswordStatus sessionPasswords) {}
 
@@ -132,7 +165,14 @@ public record MemberStatus(
             @Nullable Digest digest,
             boolean unconfirmed,
             @Nullable Integrity integrity,
-            @Nullable String repairObstacle) {}
+            @Nullable String repairObstacle) {
+        /** Returns the end of the readable log, or 0 without data. For a server that does not report its log, it is the last applied zxid. */
+        public long lastZxid() {
+            return readableZxid != null
+                    ? readableZxid
+                    : Math.max(Objects.requireNonNullElse(loggedZxid, 0L), Objects.requireNonNullElse(zxid, 0L));
+        }
+    }
 
     /**
      * Why a member does not serve. No session can read the membership without a leader, so the server ids that a plan needs are open to anyone.

@@ -6,11 +6,14 @@ import io.zookit.health.MemberStatus.Console;
 import io.zookit.health.MemberStatus.Data;
 import io.zookit.health.MemberStatus.Details;
 import io.zookit.health.MemberStatus.Digest;
+import io.zookit.health.MemberStatus.Drain;
 import io.zookit.health.MemberStatus.Integrity;
 import io.zookit.health.MemberStatus.Peer;
+import io.zookit.health.MemberStatus.Release;
 import io.zookit.health.MemberStatus.Revocations;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.health.MemberStatus.Service;
+import io.zookit.health.MemberStatus.Setting;
 import io.zookit.health.MemberStatus.Software;
 import io.zookit.health.MemberStatus.Waiting;
 import io.zookit.model.Escapes;
@@ -95,6 +98,7 @@ final class MemberStatusCodec {
 
     private MemberStatus readStatus() {
         String state = text("state");
+        Release release = values.containsKey("instance") ? Release.CURRENT : Release.OLDER;
         return new MemberStatus(
                 number("id"),
                 state == null
@@ -103,22 +107,23 @@ final class MemberStatusCodec {
                 Role.of(text("role")),
                 number("epoch"),
                 new Software(
+                        release,
                         text("version"),
                         text("commit"),
                         text("storage"),
                         text("instance"),
                         is("relay"),
-                        flag("reconfig_enabled"),
+                        setting("reconfig_enabled"),
                         is("autocreate"),
-                        flag("shadow")),
+                        setting("shadow")),
                 new Service(
                         number("clients"),
                         Objects.requireNonNullElse(number("log_stall_millis"), 0L),
-                        flag("draining"),
+                        values.containsKey("draining") ? Drain.of(is("draining")) : Drain.UNSUPPORTED,
                         text("transfer"),
                         constant(PasswordStatus.values(), text("session_passwords"))),
                 readData(),
-                readWaiting(),
+                readWaiting(release),
                 readConditions(),
                 readConfig("config"),
                 readDetails(),
@@ -139,11 +144,11 @@ final class MemberStatusCodec {
                 text("repair_obstacle"));
     }
 
-    private @Nullable Waiting readWaiting() {
+    private @Nullable Waiting readWaiting(Release release) {
         String code = text("wait_reason");
         String diagnosis = text("wait_diagnosis");
-        // Releases that report no instance name a failure only at the end of the diagnosis.
-        String sentence = diagnosis == null || text("instance") != null ? "" : diagnosis;
+        // Older releases name a failure only at the end of the diagnosis.
+        String sentence = diagnosis == null || release == Release.CURRENT ? "" : diagnosis;
         JoinFailure failure = sentence.endsWith(Wait.UNREACHABLE)
                 ? JoinFailure.LEADER_UNREACHABLE
                 : sentence.endsWith(Wait.CLOSED)
@@ -265,6 +270,10 @@ final class MemberStatusCodec {
         return values.containsKey(key) ? is(key) : null;
     }
 
+    private Setting setting(String key) {
+        return values.containsKey(key) ? Setting.of(is(key)) : Setting.UNREPORTED;
+    }
+
     private boolean is(String key) {
         return "true".equals(text(key));
     }
@@ -298,12 +307,12 @@ final class MemberStatusCodec {
         putIf("relay", software.relay());
         // Gateways of earlier releases test whether a member checks its capacity for the watches of a moved session.
         putIf("relay_watch_check", software.relay());
-        put("reconfig_enabled", software.reconfigEnabled());
+        write("reconfig_enabled", software.reconfigEnabled());
         putIf("autocreate", software.autocreate());
-        put("shadow", software.shadow());
+        write("shadow", software.shadow());
         put("clients", service.clients());
         put("log_stall_millis", service.logStallMillis());
-        put("draining", service.draining());
+        put("draining", service.drain() == Drain.UNSUPPORTED ? null : service.drain() == Drain.DRAINING);
         put("transfer", service.transfer());
         put("session_passwords", service.sessionPasswords());
     }
@@ -370,6 +379,10 @@ final class MemberStatusCodec {
             put("election." + index++, election.startMillis() + "," + outcome + "," + election.reason());
         }
         details.previousConfig().ifPresent(config -> write("previous_config.", config));
+    }
+
+    private void write(String key, Setting setting) {
+        put(key, setting == Setting.UNREPORTED ? null : setting == Setting.ON);
     }
 
     private void write(String key, @Nullable Revocations revocations) {

@@ -1,6 +1,7 @@
 package io.zookit.health;
 
 import io.zookit.health.MemberStatus.Note;
+import io.zookit.health.MemberStatus.Release;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
@@ -102,7 +103,8 @@ final class ServerIds {
         MemberStatus other = second.report();
         if (Objects.equals(first.address(), second.address())) {
             return false;
-        } else if (one.software().instance() != null && other.software().instance() != null) {
+        } else if (one.software().release() == Release.CURRENT
+                && other.software().release() == Release.CURRENT) {
             return !Objects.equals(one.software().instance(), other.software().instance());
         }
         // ZooKeeper and earlier releases report no instance, but one server cannot be in two of these states.

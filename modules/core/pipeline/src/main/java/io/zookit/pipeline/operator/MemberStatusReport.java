@@ -9,10 +9,13 @@ import io.zookit.health.MemberStatus.Conditions;
 import io.zookit.health.MemberStatus.Console;
 import io.zookit.health.MemberStatus.Data;
 import io.zookit.health.MemberStatus.Details;
+import io.zookit.health.MemberStatus.Drain;
 import io.zookit.health.MemberStatus.Integrity;
+import io.zookit.health.MemberStatus.Release;
 import io.zookit.health.MemberStatus.Revocations;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.health.MemberStatus.Service;
+import io.zookit.health.MemberStatus.Setting;
 import io.zookit.health.MemberStatus.Software;
 import io.zookit.health.MemberStatus.Waiting;
 import io.zookit.integrity.DataRepair;
@@ -93,14 +96,17 @@ public record MemberStatusReport(
     private Software software(PipelineFacts facts, @Nullable EnsembleMemberFacts member) {
         String reconfigEnabled = member == null ? null : member.sharedSettings().ownValue("reconfigEnabled");
         return new Software(
+                Release.CURRENT,
                 facts.version().replaceFirst(",.*", ""),
                 options.runtime().commit(),
                 options.runtime().storage(),
                 Long.toHexString(facts.startup().instance()),
                 acceptsRelays,
-                reconfigEnabled == null ? null : Boolean.valueOf(reconfigEnabled),
+                reconfigEnabled == null ? Setting.UNREPORTED : Setting.of(Boolean.parseBoolean(reconfigEnabled)),
                 member != null && options.runtime().createsDatabase(),
-                member == null ? null : member.sessions().isShadow());
+                member == null
+                        ? Setting.UNREPORTED
+                        : Setting.of(member.sessions().isShadow()));
     }
 
     private static Service service(PipelineFacts facts, @Nullable EnsembleMemberFacts member) {
@@ -108,11 +114,11 @@ public record MemberStatusReport(
                 .filter(MemberStatusReport::isClient)
                 .count();
         return member == null
-                ? new Service(clients, facts.logHangsMillis(), null, null, null)
+                ? new Service(clients, facts.logHangsMillis(), Drain.UNSUPPORTED, null, null)
                 : new Service(
                         clients,
                         facts.logHangsMillis(),
-                        facts.isDraining(),
+                        Drain.of(facts.isDraining()),
                         member.controller().lastTransfer(),
                         Optional.ofNullable(member.secret())
                                 .map(secret -> secret.status())

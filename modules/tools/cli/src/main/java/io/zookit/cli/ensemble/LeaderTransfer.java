@@ -21,8 +21,7 @@ public record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
                 .filter(member -> member.voter() && member.inQuorum() && !member.leads() && !member.draining())
                 .filter(member -> !member.diverged() && !hasNoWeight(status, member))
                 // Prefer a member that is known to support transfers.
-                .min(Comparator.comparing(
-                                (Member member) -> member.report().service().draining() == null)
+                .min(Comparator.comparing((Member member) -> !MemberDrain.isSupported(member))
                         .thenComparing(member -> !status.isReliable(member))
                         .thenComparing(member -> member.report().data().digest() == null)
                         .thenComparing(member -> Objects.requireNonNullElse(member.lag(), Long.MAX_VALUE)))

@@ -7,6 +7,7 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberStatus.Drain;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 public record MemberDrain(EnsembleAccess ensemble, Duration timeout, Consumer<String> progress) {
     /** Returns whether a member has reported its own status, and can be drained. */
     public static boolean isSupported(Member member) {
-        return member.report().service().draining() != null;
+        return member.report().service().drain() != Drain.UNSUPPORTED;
     }
 
     /** Returns whether some members form a quorum without one of them. */

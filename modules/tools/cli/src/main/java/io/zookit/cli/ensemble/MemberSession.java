@@ -47,7 +47,7 @@ final class MemberSession implements AutoCloseable {
             throw refusal("Cannot connect to " + member.name() + ": " + member.detail() + ".");
         }
         boolean standalone = member.report().role() == Role.STANDALONE;
-        if (!standalone && member.report().service().draining() == null) {
+        if (!standalone && !MemberDrain.isSupported(member)) {
             throw refusal("This command is not supported by " + member.name() + ", which runs version "
                     + member.report().software().version() + ".");
         }

@@ -8,6 +8,7 @@ import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.Findings;
 import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
+import io.zookit.health.MemberStatus.Setting;
 import io.zookit.health.ServerLineCheck;
 import io.zookit.wire.ServerLine;
 import java.util.Collection;
@@ -63,7 +64,7 @@ record EditedEntries(
         return previous != null
                 && !member.leads()
                 && member.report().membership().isPresent()
-                && !Boolean.TRUE.equals(member.report().software().reconfigEnabled())
+                && member.report().software().reconfigEnabled() != Setting.ON
                 && !reports(member, previous, status);
     }
 
