@@ -26,11 +26,11 @@ final class ForwardedFor {
         }
         String first = header.get().split(",", 2)[0].strip();
         try {
-            // The brackets make the JDK parse an IPv6 literal or fail, so that no name is ever resolved.
-            InetAddress address = InetAddress.getByName(IPV4.matcher(first).matches() ? first : "[" + first + "]");
+            // The brackets allow only IPv6, because the JDK also accepts short forms of IPv4, such as 127.1.
+            InetAddress address = InetAddress.ofLiteral(IPV4.matcher(first).matches() ? first : "[" + first + "]");
             return Optional.of(
                     new PeerFacts(new InetSocketAddress(address, 0), peer.localAddress(), peer.certificates()));
-        } catch (UnknownHostException invalid) {
+        } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

@@ -93,7 +93,7 @@ final class LogStart {
             case Txn.Delete delete -> delete.path();
             case Txn.SetData set -> set.path();
             case Txn.SetAcl set -> set.path();
-            default -> ZnodePath.ROOT;
+            case Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> ZnodePath.ROOT;
         };
     }
 }

@@ -158,7 +158,10 @@ public final class DataLimit {
     }
 
     private static boolean mayGrow(Txn txn) {
-        return txn instanceof Txn.SetData || txn instanceof Txn.Create || txn instanceof Txn.SetAcl;
+return switch (txn) {
+case Txn.Create _, Txn.SetData _, Txn.SetAcl _ -> true;
+case Txn.Delete _, Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> false;
+};
     }
 
     /**

@@ -81,9 +81,11 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
             for (int i = start; i < end; i++) {
                 Txn part = txn.parts().get(i);
                 Outcome result = outcome.parts().get(i);
-                byte[] data = part instanceof Txn.Create create
-                        ? create.data()
-                        : part instanceof Txn.SetData set ? set.data() : null;
+                byte[] data = switch (part) {
+case Txn.Create create -> create.data();
+case Txn.SetData set -> set.data();
+case Txn.Delete _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> null;
+};
                 changes.add(new AppliedChange(
                         Objects.requireNonNull(result.path()),
                         data == null ? new byte[0] : data.clone(),

@@ -53,7 +53,7 @@ public final class SnapshotPermissions {
                         && mayChange(delete.path(), pending, snapshot);
             case Txn.SetData set -> mayChange(set.path(), pending, snapshot);
             case Txn.SetAcl set -> mayChange(set.path(), pending, snapshot);
-            default -> false;
+            case Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> false;
         };
     }
 

@@ -99,15 +99,7 @@ public final class Node implements AutoCloseable {
                 state, log.records, storage.growth, limits, output, recovered.lastZxid(), membership);
         port = new ClientPort(parts.transport(), parts.workers());
 
-        RelayParts relayParts = new RelayParts(
-                server,
-                output.replies,
-                output.reads,
-                limits.memory,
-                output.audit,
-                state.access,
-                parts.passwords(),
-                limits.violations);
+        RelayParts relayParts = RelayParts.of(state, limits, output);
         if (ensemble == null) {
             member = null;
             replication = new StandalonePipeline(state, log, limits.data, output, writes, recovered.mismatchZxid());

@@ -18,4 +18,8 @@ public record RelayParts(
         AuditedWrites audit,
         AccessPlugins access,
         SessionPasswords passwords,
-        LimitListener violations) {}
+        LimitListener violations) {
+    static RelayParts of(StateComponents state, LimitComponents limits, OutputComponents output) {
+        return new RelayParts(state.server, output.replies, output.reads, limits.memory, output.audit, state.access, state.parts.passwords(), limits.violations);
+    }
+}

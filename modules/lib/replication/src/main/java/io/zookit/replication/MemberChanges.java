@@ -59,12 +59,9 @@ final class MemberChanges {
         }
         MembershipChange change =
                 new MembershipChange(request.joining(), request.leaving(), request.members(), request.fromVersion());
-        MembershipChange.Outcome outcome = change.applyTo(now, votersMin, zxid);
-        if (outcome instanceof MembershipChange.Outcome.Proposable next) {
-            return new MembershipAnswer.Proposable(next.membership().text());
-        } else if (outcome instanceof MembershipChange.Outcome.Refused refused) {
-            return new MembershipAnswer.Refused(refused.error(), refused.reason());
-        }
-        throw new IllegalStateException("unknown outcome: " + outcome);
+return switch (change.applyTo(now, votersMin, zxid)) {
+case MembershipChange.Outcome.Proposable next -> new MembershipAnswer.Proposable(next.membership().text());
+case MembershipChange.Outcome.Refused refused -> new MembershipAnswer.Refused(refused.error(), refused.reason());
+};
     }
 }

@@ -65,9 +65,8 @@ record CertificateNames(List<String> hosts) {
     private static String normal(String host) {
         if (LITERAL.matcher(host).matches()) {
             try {
-                // An address literal is parsed without a DNS lookup.
-                return InetAddress.getByName(host).getHostAddress();
-            } catch (UnknownHostException noAddress) {
+                return InetAddress.ofLiteral(host).getHostAddress();
+            } catch (IllegalArgumentException noAddress) {
                 return host;
             }
         }

@@ -103,9 +103,9 @@ record Rule(String path, int permissions, Id identity) {
             return id;
         }
         try {
-            // The brackets prevent a DNS lookup.
-            return InetAddress.getByName("[" + id + "]").getHostAddress();
-        } catch (UnknownHostException invalid) {
+            // The brackets allow only IPv6, because the JDK also accepts short forms of IPv4, such as 127.1.
+            return InetAddress.ofLiteral("[" + id + "]").getHostAddress();
+        } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(expected, invalid);
         }
     }

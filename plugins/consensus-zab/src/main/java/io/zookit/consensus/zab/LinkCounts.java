@@ -29,13 +29,12 @@ final class LinkCounts {
 
     void countSent(QuorumMessage message) {
         sent++;
-        if (message instanceof QuorumMessage.Inform inform) {
-            lastZxid = inform.zxid();
-        } else if (message instanceof QuorumMessage.InformAndActivate inform) {
-            lastZxid = inform.zxid();
-        } else if (message instanceof QuorumMessage.Proposal proposal) {
-            lastZxid = proposal.zxid();
-        }
+lastZxid = switch (message) {
+case QuorumMessage.Inform inform -> inform.zxid();
+case QuorumMessage.InformAndActivate inform -> inform.zxid();
+case QuorumMessage.Proposal proposal -> proposal.zxid();
+default -> lastZxid;
+};
     }
 
     /** Resets the counters. */

@@ -25,11 +25,11 @@ public record SessionRecovery(SessionTable<ClientConnection> table, TxnHistory h
     @Override
     public void replayed(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
         history.applied(header, txn, recordBytes, outcome);
-        if (txn instanceof Txn.CreateSession open) {
-            table.add(header.sessionId(), open.timeoutMillis());
-        } else if (txn instanceof Txn.CloseSession) {
-            table.remove(header.sessionId());
-        }
+        switch (txn) {
+case Txn.CreateSession(int timeoutMillis) -> table.add(header.sessionId(), timeoutMillis);
+case Txn.CloseSession _ -> table.remove(header.sessionId());
+case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.Rejected _ -> {}
+}
     }
 
     @Override

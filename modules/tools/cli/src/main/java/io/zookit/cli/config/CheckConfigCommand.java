@@ -140,13 +140,12 @@ public final class CheckConfigCommand extends ToolCommand {
     }
 
     private static String origin(ConfigEntry entry) {
-        if (entry.origin() instanceof Origin.FileLine at) {
-            return at.file() + ":" + at.line();
-        }
-        if (entry.origin() instanceof Origin.SystemProperty property) {
-            return "-D" + property.name();
-        }
-        return entry.origin() instanceof Origin.Default ? "default" : "command line";
+return switch (entry.origin()) {
+case Origin.FileLine(String file, int line) -> file + ":" + line;
+case Origin.SystemProperty(String name) -> "-D" + name;
+case Origin.Default _ -> "default";
+case Origin.Argument _, Origin.Application _ -> "command line";
+};
     }
 
     /** Prints the findings and the verdict, and returns the exit code. */

@@ -1,5 +1,6 @@
 package io.zookit.cli.data;
 
+import java.util.Objects;
 import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.HexConverter;
@@ -97,15 +98,12 @@ public final class DumpCommand extends DataCommand {
     }
 
     private static boolean touches(Txn txn, String wanted) {
-        if (txn instanceof Txn.Multi multi) {
-            return multi.parts().stream().anyMatch(part -> touches(part, wanted));
-        }
-        if (txn instanceof Txn.CloseSession close) {
-            List<String> paths = close.paths();
-            return paths != null && paths.stream().anyMatch(each -> ZnodePath.isWithin(each, wanted));
-        }
-        String touched = TxnText.pathOf(txn);
-        return touched != null && ZnodePath.isWithin(touched, wanted);
+return switch (txn) {
+case Txn.Multi(List<Txn> parts) -> parts.stream().anyMatch(part -> touches(part, wanted));
+case Txn.CloseSession(var paths) -> paths != null && paths.stream().anyMatch(each -> ZnodePath.isWithin(each, wanted));
+case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _ -> ZnodePath.isWithin(Objects.requireNonNull(TxnText.pathOf(txn)), wanted);
+case Txn.CreateSession _, Txn.Rejected _ -> false;
+};
     }
 
     private void dumpSnapshot(Storage storage, String which, PrintWriter out) {

@@ -68,7 +68,7 @@ record TxnText(boolean withData) {
             case Txn.SetAcl set -> set.path();
             case Txn.Delete delete -> delete.path();
             case Txn.Check check -> check.path();
-            default -> null;
+            case Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> null;
         };
     }
 

@@ -237,13 +237,13 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
             if (exchange == null) {
                 return AuthVerdict.denied("the scheme failed: begin returned null");
             }
-            AuthStep step = exchange.step(packet.credentials());
-            if (step instanceof AuthStep.Identities authenticated) {
+return switch (exchange.step(packet.credentials())) {
+case AuthStep.Identities authenticated -> {
                 List<Id> ids = List.copyOf(authenticated.ids()).stream()
                         .map(id -> new Id(packet.scheme().intern(), id))
                         .toList();
                 BooleanSupplier reauth = exchange.reauthenticateWhen();
-                return new AuthVerdict(
+yield new AuthVerdict(
                         null,
                         ids,
                         guarded(authenticated.lasts(), "lasts", "the identities are treated as expired"),
@@ -253,13 +253,16 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                         ids.isEmpty() ? packet.scheme() : null,
                         reauth == null ? null : guarded(reauth, "reauthenticateWhen", "the connection is kept"));
             }
-            if (step instanceof AuthStep.Continue challenge) {
-                connection.exchange().put(packet.scheme(), exchange);
-                return new AuthVerdict(null, List.of(), () -> false, grants, challenge.token(), this::denied, null);
-            }
-            closesForRetry = step instanceof AuthStep.Denied && exchange.sendsElsewhere();
-            return AuthVerdict.denied(
-                    step instanceof AuthStep.Denied denied ? denied.reason() : "the scheme failed: step returned null");
+case AuthStep.Continue(byte[] token) -> {
+connection.exchange().put(packet.scheme(), exchange);
+yield new AuthVerdict(null, List.of(), () -> false, grants, token, this::denied, null);
+}
+case AuthStep.Denied(String reason) -> {
+closesForRetry = exchange.sendsElsewhere();
+yield AuthVerdict.denied(reason);
+}
+case null -> AuthVerdict.denied("the scheme failed: step returned null");
+};
         }
 
         /**

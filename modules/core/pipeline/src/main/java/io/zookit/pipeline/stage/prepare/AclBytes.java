@@ -25,7 +25,7 @@ final class AclBytes {
                 }
                 yield bytes;
             }
-            default -> 0;
+            case Txn.Delete _, Txn.SetData _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> 0;
         };
     }
 
