@@ -72,7 +72,7 @@ final class ChildPages {
                 !reload && visitor.znodes().stats(List.of(path)).iterator().next() != null;
         Names list = mayUseCache ? kept(key) : read(key);
         String[] all = list.all;
-        int size = Math.min(Math.max(count, 1), PAGE_MAX);
+        int size = Math.clamp(count, 1, PAGE_MAX);
         int first = Math.min(at.isEmpty() ? Math.max(from, 0) : pageOf(all, at, size), all.length);
         List<String> page = Arrays.asList(all).subList(first, Math.min(first + size, all.length));
         Map<String, Object> facts = new LinkedHashMap<>();

@@ -62,7 +62,7 @@ final class SlowRequests {
             if (totalMillis <= ofThisSecond.get(0).phases().total()) {
                 return;
             }
-            ofThisSecond.remove(0);
+            ofThisSecond.removeFirst();
         }
         ofThisSecond.add(entry.get());
         ofThisSecond.sort(Comparator.comparingLong(each -> each.phases().total()));

@@ -76,7 +76,7 @@ final class UsageSamples {
         usage.add(By.CLIENT, address, weight, weightedBytes);
         usage.add(
                 By.SESSION,
-                Zxid.text(caller.sessionId()) + " " + address + " " + ShortKey.of(names.get(names.size() - 1)),
+                Zxid.text(caller.sessionId()) + " " + address + " " + ShortKey.of(names.getLast()),
                 weight,
                 weightedBytes);
         for (String user : names) {

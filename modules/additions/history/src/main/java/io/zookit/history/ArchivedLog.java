@@ -77,7 +77,7 @@ final class ArchivedLog {
                 if (closed) {
                     warnings.add(corruption);
                     corruptAfter.add(
-                            runs.isEmpty() ? 0 : runs.get(runs.size() - 1).last());
+                            runs.isEmpty() ? 0 : runs.getLast().last());
                 }
             }
             if (!entry.summary().runs().isEmpty()) {
@@ -105,7 +105,7 @@ final class ArchivedLog {
             Map.Entry<Long, Skipped> before = skipped.lastEntry();
             boolean continues = before != null
                     && range.firstZxid() == segment.firstZxid()
-                    && (runs.isEmpty() || runs.get(runs.size() - 1).last() < before.getKey());
+                    && (runs.isEmpty() || runs.getLast().last() < before.getKey());
             Skipped start = before != null && continues ? before.getValue() : range;
             skipped.remove(start.lastZxid());
             skipped.put(range.lastZxid(), new Skipped(start.firstZxid(), range.lastZxid(), start.reason()));
@@ -171,7 +171,7 @@ final class ArchivedLog {
     long lastTime() {
         return entries.isEmpty()
                 ? -1
-                : entries.get(entries.size() - 1).summary().lastTime();
+                : entries.getLast().summary().lastTime();
     }
 
     /**

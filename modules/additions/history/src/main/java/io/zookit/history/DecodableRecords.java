@@ -52,7 +52,7 @@ final class DecodableRecords implements SegmentReader {
                 throw corrupt;
             } catch (StorageException undecodable) {
                 Skipped start = skipping
-                        ? skipped.remove(skipped.size() - 1)
+                        ? skipped.removeLast()
                         : new Skipped(all.zxid(), all.zxid(), String.valueOf(undecodable.getMessage()));
                 skipped.add(new Skipped(start.firstZxid(), all.zxid(), start.reason()));
             }

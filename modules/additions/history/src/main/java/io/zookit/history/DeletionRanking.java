@@ -50,7 +50,7 @@ final class DeletionRanking {
             while (retained.size() > (summarized > 0 ? RETAINED_OF_GROUP : UNGROUPED_MAX)) {
                 summarized++;
                 summarizedZnodes +=
-                        retained.remove(retained.size() - 1).deletion().znodes();
+                        retained.removeLast().deletion().znodes();
             }
         }
     }

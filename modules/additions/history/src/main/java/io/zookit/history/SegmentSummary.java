@@ -71,6 +71,6 @@ record SegmentSummary(
 
     /** Returns the zxid of the last readable record, or 0 if there is none. */
     long lastZxid() {
-        return runs.isEmpty() ? 0 : runs.get(runs.size() - 1).last();
+        return runs.isEmpty() ? 0 : runs.getLast().last();
     }
 }

@@ -139,7 +139,7 @@ final class Timeline {
     }
 
     long lastZxid() {
-        return spans.get(spans.size() - 1).last();
+        return spans.getLast().last();
     }
 
     List<String> warnings() {
@@ -296,7 +296,7 @@ final class Timeline {
     }
 
     private long lastLoggedZxid() {
-        return log.runs().isEmpty() ? -1 : log.runs().get(log.runs().size() - 1).last();
+        return log.runs().isEmpty() ? -1 : log.runs().getLast().last();
     }
 
     /** Returns the time of the next transaction, or of the snapshot if none follows. */

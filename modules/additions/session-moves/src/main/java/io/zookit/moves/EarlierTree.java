@@ -51,8 +51,8 @@ final class EarlierTree implements TreeReader {
         for (int i = names.size() - 1; i >= 0; i--) {
             if (changed.containsKey(names.get(i))) {
                 // Remove the name by moving the last one into its slot.
-                names.set(i, names.get(names.size() - 1));
-                names.remove(names.size() - 1);
+                names.set(i, names.getLast());
+                names.removeLast();
             }
         }
         changed.forEach((name, version) -> {

@@ -60,7 +60,7 @@ final class Credentials {
 
     /** Returns the request body of the newest entry, to send on the current connection. */
     byte[] sendLast() {
-        Entry last = added.get(added.size() - 1);
+        Entry last = added.getLast();
         unacknowledged.add(last);
         return last.body();
     }

@@ -72,6 +72,6 @@ final class ParentCreation {
                 return before;
             }));
         }
-        return failures.thenCompose(all -> attempt(retries, all.isEmpty() ? null : all.get(all.size() - 1)));
+        return failures.thenCompose(all -> attempt(retries, all.isEmpty() ? null : all.getLast()));
     }
 }

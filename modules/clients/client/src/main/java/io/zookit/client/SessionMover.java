@@ -66,7 +66,7 @@ final class SessionMover implements RelayEffects<Endpoint> {
     static int silenceMillis(ByteBuffer firstFrame, int knownTimeoutMillis) {
         JuteReader frame = new JuteReader(firstFrame.duplicate());
         int timeoutMillis = frame.readInt() < 0 ? knownTimeoutMillis : frame.readInt();
-        return Math.max(SILENCE_MILLIS_MIN, Math.min(SILENCE_MILLIS_MAX, timeoutMillis / 2));
+        return Math.clamp(timeoutMillis / 2, SILENCE_MILLIS_MIN, SILENCE_MILLIS_MAX);
     }
 
     @Nullable

@@ -101,7 +101,7 @@ final class ItemSearch {
                 break;
             }
             for (ItemStates.State state : ItemStates.of(client).read(batch, requests)) {
-                String item = batch.remove(0);
+                String item = batch.removeFirst();
                 if (state == ItemStates.State.COMPLETED) {
                     items.names().remove(ZnodePath.name(item));
                     misses++;

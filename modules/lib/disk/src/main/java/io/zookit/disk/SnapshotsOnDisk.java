@@ -85,7 +85,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
                 verified.remove(all.get(i));
             }
         }
-        return kept.isEmpty() ? 0 : kept.get(kept.size() - 1);
+        return kept.isEmpty() ? 0 : kept.getLast();
     }
 
     @Override

@@ -59,7 +59,7 @@ public abstract class StorageOnDisk implements Storage {
         files.purge(directories.disk(), count);
         List<Long> kept = files.snapshots().zxids();
         new RetiredLog(directories.disk(), directories.configuredLog(), files.snapshots())
-                .purgeBefore(kept.size() < count ? 0 : kept.get(kept.size() - 1) + 1);
+                .purgeBefore(kept.size() < count ? 0 : kept.getLast() + 1);
         return true;
     }
 

@@ -87,7 +87,7 @@ public final class SocketNetwork implements Network {
         List<InetAddress> addresses = new ArrayList<>(lookUp(server.host()));
         InetAddress last = lastWorking.get(server);
         if (last != null && addresses.remove(last)) {
-            addresses.add(0, last);
+            addresses.addFirst(last);
         }
         return addresses;
     }

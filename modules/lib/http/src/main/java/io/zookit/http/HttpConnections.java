@@ -60,7 +60,7 @@ final class HttpConnections {
     static int connectionsMax(long descriptorsMax) {
         return descriptorsMax <= 0
                 ? CONNECTIONS_MAX
-                : (int) Math.max(1, Math.min(CONNECTIONS_MAX, descriptorsMax / DESCRIPTORS_DIVISOR));
+                : Math.clamp(descriptorsMax / DESCRIPTORS_DIVISOR, 1, CONNECTIONS_MAX);
     }
 
     static long descriptorsMax() {

@@ -110,7 +110,7 @@ final class ConditionalWrites {
                 groups.add(new ArrayList<>());
                 groupBytesLeft = GROUP_BYTES_MAX;
             }
-            groups.get(groups.size() - 1).add(plan);
+            groups.getLast().add(plan);
             groupBytesLeft -= bytes;
         }
         Iterator<ErrorCode> results = session.execute(groups.stream()

@@ -233,7 +233,7 @@ public final class CounterAdvance {
     /** Creates and deletes children until the counter has a value. Does nothing if that would exceed the budget. */
     private ErrorCode advanceWithChildren(Parent parent, int value) {
         String child = ZnodePath.child(parent.path, temporaryName);
-        int perMulti = Math.max(1, Math.min(MULTI_CHILDREN_MAX, MULTI_CHARS_MAX / child.length()));
+        int perMulti = Math.clamp(MULTI_CHARS_MAX / child.length(), 1, MULTI_CHILDREN_MAX);
         while (parent.liveCounter < value && value - parent.liveCounter <= budget) {
             int count = Math.min(perMulti, value - parent.liveCounter);
             List<Write> writes = new ArrayList<>();

@@ -84,7 +84,7 @@ final class EncryptedKeys {
                 chosen.keyBits());
         // Salt and iteration count are followed by an optional key length and an optional pseudorandom function.
         List<Der> fields = options.children();
-        Der last = fields.get(fields.size() - 1);
+        Der last = fields.getLast();
         String factory = last.tag() == Der.SEQUENCE ? lookUp(DERIVATIONS, "hash function", last) : DEFAULT_DERIVATION;
         byte[] key = SecretKeyFactory.getInstance(factory).generateSecret(spec).getEncoded();
         Cipher cipher = Cipher.getInstance(chosen.algorithm() + "/CBC/PKCS5Padding");

@@ -80,7 +80,7 @@ public final class HandshakeFailure {
                 .map(cause -> String.valueOf(cause.getMessage()))
                 .reduce("", (before, next) -> before + "\n" + next)
                 .toLowerCase(Locale.ROOT);
-        Throwable root = causes.get(causes.size() - 1);
+        Throwable root = causes.getLast();
         // A reset or a broken pipe. Its text comes from the operating system, and depends on the locale.
         boolean isBroken = root instanceof SocketException || root.getClass() == IOException.class;
         return diagnoseByMessage(messages, isBroken, peer, self, prefix) + " (" + root.getMessage() + ")";

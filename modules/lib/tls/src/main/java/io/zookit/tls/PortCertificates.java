@@ -109,7 +109,7 @@ final class PortCertificates {
     }
 
     ServerContext outgoing() {
-        return contexts.get(contexts.size() - 1);
+        return contexts.getLast();
     }
 
     /** Returns false if a supplier class provides the context, which is neither checked nor reloaded. */
@@ -153,7 +153,7 @@ final class PortCertificates {
 
     private Map<Fault, String> check(SelfCheck check, List<ServerContext> checked, Set<Fault> relevant) {
         Map<Fault, String> faults = check.run(
-                checked.get(0).loaded(), checked.get(checked.size() - 1).loaded(), health.now());
+                checked.get(0).loaded(), checked.getLast().loaded(), health.now());
         faults.keySet().retainAll(relevant);
         return faults;
     }

@@ -22,7 +22,7 @@ public record RevocationSummary(long count, long fingerprint) {
                 .map(incoming -> new RevocationSummary(
                         incoming.size(),
                         (incoming.fingerprint() * 31
-                                        + files.get(files.size() - 1).fingerprint())
+                                        + files.getLast().fingerprint())
                                 & FINGERPRINT_MASK));
     }
 

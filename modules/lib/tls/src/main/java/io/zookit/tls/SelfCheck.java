@@ -103,7 +103,7 @@ record SelfCheck(TlsRules rules, boolean mutual, Revocation revocation, NameChec
                 .missingFor(path)
                 .ifPresent(list -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, list.text()));
         if (path.anchors().isEmpty()) {
-            X509Certificate last = path.presented().get(path.presented().size() - 1);
+            X509Certificate last = path.presented().getLast();
             faults.put(
                     Fault.UNTRUSTED,
                     subject + "depends on the CA "

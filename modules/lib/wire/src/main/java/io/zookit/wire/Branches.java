@@ -87,7 +87,7 @@ public record Branches(List<Branch> all) {
 
     /** Returns whether the end of the last run is not recorded yet. A member records it before it votes. */
     public boolean isLastRunOpen() {
-        return !all.isEmpty() && Zxid.counter(all.get(all.size() - 1).lastZxid) == Zxid.COUNTER_MAX;
+        return !all.isEmpty() && Zxid.counter(all.getLast().lastZxid) == Zxid.COUNTER_MAX;
     }
 
     /** Records a client's write in the run that contains its zxid. */

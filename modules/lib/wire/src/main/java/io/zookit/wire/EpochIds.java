@@ -67,7 +67,7 @@ public record EpochIds(List<Entry> all) {
 
     /** Returns the first zxid of the newest listed epoch, or 0. */
     public long newestZxid() {
-        return isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
+        return isEmpty() ? 0 : all.getLast().firstZxid();
     }
 
     /** Adds an epoch that follows the listed ones. */

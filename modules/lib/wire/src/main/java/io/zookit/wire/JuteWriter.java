@@ -88,7 +88,7 @@ public final class JuteWriter {
     public void truncate(int position) {
         Piece last = null;
         while (piecesSize > position) {
-            last = pieces.remove(pieces.size() - 1);
+            last = pieces.removeLast();
             piecesSize -= last.length();
         }
         if (last == null) {

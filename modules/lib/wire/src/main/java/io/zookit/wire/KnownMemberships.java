@@ -79,7 +79,7 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
     public List<MembershipText> all() {
         List<MembershipText> all = new ArrayList<>(undecided);
         if (committed != null) {
-            all.add(0, committed);
+            all.addFirst(committed);
         }
         return all;
     }

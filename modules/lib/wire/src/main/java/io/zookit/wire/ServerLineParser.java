@@ -74,7 +74,7 @@ final class ServerLineParser {
             throw new MembershipFormatException("an IPv6 address is written as [address]:port. " + FORM);
         }
         List<String> fields = split(text.substring(end + 2), ":");
-        fields.add(0, text.substring(1, end));
+        fields.addFirst(text.substring(1, end));
         return fields;
     }
 
@@ -84,8 +84,8 @@ final class ServerLineParser {
         for (String part : text.split(separator, -1)) {
             parts.add(part.strip());
         }
-        while (parts.size() > 1 && parts.get(parts.size() - 1).isEmpty()) {
-            parts.remove(parts.size() - 1);
+        while (parts.size() > 1 && parts.getLast().isEmpty()) {
+            parts.removeLast();
         }
         return parts;
     }

@@ -171,7 +171,7 @@ final class ConsistentCutFinder {
         candidates.removeIf(ConsistentCut::isLost);
         if (changed.unread().size() <= ROUND_ZNODES_MAX) {
             if (candidates.size() == CANDIDATES_MAX) {
-                candidates.remove(0);
+                candidates.removeFirst();
             }
             candidates.add(new ConsistentCut(changed, round.response().zxid()));
         }

@@ -14,10 +14,10 @@ final class CompletionParser implements Parser {
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {
         List<LineSyntax.Word> words = new ArrayList<>(LineSyntax.words(line.substring(0, cursor)));
-        if (words.isEmpty() || words.get(words.size() - 1).end() < cursor) {
+        if (words.isEmpty() || words.getLast().end() < cursor) {
             words.add(new LineSyntax.Word("", cursor, cursor, ""));
         }
-        int start = words.get(words.size() - 1).start();
+        int start = words.getLast().start();
         // Completion replaces the whole word, including its closing quote if the cursor is before that.
         int end = LineSyntax.words(line).stream()
                 .filter(word -> word.start() == start && word.problem().isEmpty())

@@ -65,6 +65,6 @@ final class PacketBatch {
 
     /** Returns whether a snapshot stream follows this batch. */
     boolean endWithSnapshot() {
-        return !messages.isEmpty() && messages.get(messages.size() - 1) instanceof QuorumMessage.Snap;
+        return !messages.isEmpty() && messages.getLast() instanceof QuorumMessage.Snap;
     }
 }

@@ -127,7 +127,7 @@ final class SharedWriteBuffer {
             share.round = round;
             share.written = 0;
         }
-        return Math.max(SHARE_BYTES_MIN, Math.min(SHARE_BYTES_MAX, ROUND_BYTES / Math.max(1, regions))) - share.written;
+        return Math.clamp(ROUND_BYTES / Math.max(1, regions), SHARE_BYTES_MIN, SHARE_BYTES_MAX) - share.written;
     }
 
     /**

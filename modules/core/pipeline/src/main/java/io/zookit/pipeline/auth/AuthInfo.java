@@ -157,7 +157,7 @@ public final class AuthInfo {
     /** Records a condition under which the client must resend its credentials. */
     public void reauthenticateWhen(BooleanSupplier condition) {
         if (reauthentications.size() == CONDITIONS_MAX) {
-            reauthentications.remove(0);
+            reauthentications.removeFirst();
         }
         reauthentications.add(condition);
     }

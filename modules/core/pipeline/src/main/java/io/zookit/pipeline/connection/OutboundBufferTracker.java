@@ -162,7 +162,7 @@ public final class OutboundBufferTracker {
 
     private long sendBacklog(ClientConnection connection, UnreadOutput output) {
         // Sending copies the events, so all connections together get only half of the remaining memory.
-        long window = Math.max(1, Math.min(WINDOW_BYTES, memory.outputHeadroomBytes() / 2 / tracked.size()));
+        long window = Math.clamp(memory.outputHeadroomBytes() / 2 / tracked.size(), 1, WINDOW_BYTES);
         long before = output.sentBytes;
         while (!output.backlog.isEmpty() && connection.transport().pendingBytes() < window) {
             Segment segment = output.backlog.remove();

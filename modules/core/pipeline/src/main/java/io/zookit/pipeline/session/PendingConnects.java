@@ -33,7 +33,7 @@ public final class PendingConnects {
         if (connects.size() == 1) {
             bySession.remove(sessionId);
         }
-        return connects.isEmpty() ? null : connects.remove(0);
+        return connects.isEmpty() ? null : connects.removeFirst();
     }
 
     /** Removes all requests, and passes on their connections. */

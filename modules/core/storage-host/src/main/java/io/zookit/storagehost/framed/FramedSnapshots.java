@@ -169,7 +169,7 @@ final class FramedSnapshots implements SnapshotStore {
                 valid.add(zxid);
             }
         }
-        return valid.isEmpty() ? 0 : valid.get(valid.size() - 1);
+        return valid.isEmpty() ? 0 : valid.getLast();
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class Converters {
         public Long convert(String text) {
             try {
                 List<Long> ids = SessionId.candidates(text);
-                return ids.get(ids.size() - 1);
+                return ids.getLast();
             } catch (IllegalArgumentException invalid) {
                 throw new TypeConversionException(invalid.getMessage());
             }

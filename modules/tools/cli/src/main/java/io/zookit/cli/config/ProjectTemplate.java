@@ -90,7 +90,7 @@ final class ProjectTemplate {
     /** Returns the plugin kinds that have a template, as a human-readable list. */
     static String kinds() {
         List<String> kinds = WORDS.keySet().stream().sorted().toList();
-        return String.join(", ", kinds.subList(0, kinds.size() - 1)) + " or " + kinds.get(kinds.size() - 1);
+        return String.join(", ", kinds.subList(0, kinds.size() - 1)) + " or " + kinds.getLast();
     }
 
     /**

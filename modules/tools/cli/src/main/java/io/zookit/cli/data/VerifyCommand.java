@@ -162,7 +162,7 @@ public final class VerifyCommand extends ToolCommand {
                 boolean followsGap = count > 0
                         && !Zxid.follows(zxid, previous)
                         && snapshots.stream().noneMatch(snapshot -> Zxid.follows(zxid, snapshot));
-                boolean isAfterOldestSnapshot = !snapshots.isEmpty() && zxid > snapshots.get(snapshots.size() - 1);
+                boolean isAfterOldestSnapshot = !snapshots.isEmpty() && zxid > snapshots.getLast();
                 if (followsGap && isAfterOldestSnapshot) {
                     throw new CorruptStorageException("the transactions between " + Zxid.text(previous) + " and "
                             + Zxid.text(zxid) + " are missing");

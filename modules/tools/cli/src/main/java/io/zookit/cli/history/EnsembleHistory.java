@@ -46,7 +46,7 @@ final class EnsembleHistory implements HistorySource, AutoCloseable {
         long unbrokenFromZxid() {
             return range.gaps().isEmpty()
                     ? range.fromZxid()
-                    : range.gaps().get(range.gaps().size() - 1).untilZxid();
+                    : range.gaps().getLast().untilZxid();
         }
     }
 

@@ -35,7 +35,7 @@ public final class ElectionHistory {
     public void ended(long epoch, boolean won) {
         if (running) {
             running = false;
-            Election last = elections.get(elections.size() - 1);
+            Election last = elections.getLast();
             Election.Result result =
                     new Election.Result(clock.monotonicMillis() - startMonotonicMillis, epoch, won ? serverId : null);
             append(
