@@ -3,7 +3,6 @@ package io.zookit.admin;
 import io.zookit.spi.transport.PeerFacts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -76,8 +76,7 @@ final class ArchivedLog {
                 afterCorruption = true;
                 if (closed) {
                     warnings.add(corruption);
-                    corruptAfter.add(
-                            runs.isEmpty() ? 0 : runs.getLast().last());
+                    corruptAfter.add(runs.isEmpty() ? 0 : runs.getLast().last());
                 }
             }
             if (!entry.summary().runs().isEmpty()) {
@@ -169,9 +168,7 @@ final class ArchivedLog {
 
     /** Returns the time of the last record, or -1 if the log is empty. */
     long lastTime() {
-        return entries.isEmpty()
-                ? -1
-                : entries.getLast().summary().lastTime();
+        return entries.isEmpty() ? -1 : entries.getLast().summary().lastTime();
     }
 
     /**

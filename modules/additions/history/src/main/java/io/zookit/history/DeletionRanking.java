@@ -49,8 +49,7 @@ final class DeletionRanking {
             retained.sort(HIGHEST_FIRST);
             while (retained.size() > (summarized > 0 ? RETAINED_OF_GROUP : UNGROUPED_MAX)) {
                 summarized++;
-                summarizedZnodes +=
-                        retained.removeLast().deletion().znodes();
+                summarizedZnodes += retained.removeLast().deletion().znodes();
             }
         }
     }

@@ -94,25 +94,32 @@ final class MoveHistory implements MoveLog {
     @Override
     public void applied(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
         long sessionId = header.sessionId();
-switch (txn) {
-case Txn.CloseSession _ -> {
-moves.remove(sessionId);
-writes.remove(sessionId);
-}
-case Txn.Rejected rejected when MoveRecords.isMove(header, rejected) -> moves.add(sessionId, header.zxid(), header.cxid(), MOVE_BYTES);
-case Txn.Multi _ -> addWrite(header, txn, recordBytes, outcome, true);
-case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.CreateSession _, Txn.Rejected _ -> addWrite(header, txn, recordBytes, outcome, txn.type() == OpCode.RECONFIG);
-}
-lastZxid = header.zxid();
-}
+        switch (txn) {
+            case Txn.CloseSession _ -> {
+                moves.remove(sessionId);
+                writes.remove(sessionId);
+            }
+            case Txn.Rejected rejected
+            when MoveRecords.isMove(header, rejected) -> moves.add(sessionId, header.zxid(), header.cxid(), MOVE_BYTES);
+            case Txn.Multi _ -> addWrite(header, txn, recordBytes, outcome, true);
+            case Txn.Create _,
+                    Txn.Delete _,
+                    Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.Rejected _ -> addWrite(header, txn, recordBytes, outcome, txn.type() == OpCode.RECONFIG);
+        }
+        lastZxid = header.zxid();
+    }
 
-private void addWrite(TxnHeader header, Txn txn, int recordBytes, Outcome outcome, boolean needsTxn) {
-if (isRelayed(header.cxid()) && !outcome.failedWith(ErrorCode.SESSION_MOVED)) {
-long bytes = needsTxn ? TxnBytes.of(txn, recordBytes, 0) : heapBytes(outcome);
-Write write = new Write(header.zxid(), lastZxid, header.cxid(), needsTxn ? txn : OMITTED, outcome);
-writes.add(header.sessionId(), header.zxid(), write, bytes);
-}
-}
+    private void addWrite(TxnHeader header, Txn txn, int recordBytes, Outcome outcome, boolean needsTxn) {
+        if (isRelayed(header.cxid()) && !outcome.failedWith(ErrorCode.SESSION_MOVED)) {
+            long bytes = needsTxn ? TxnBytes.of(txn, recordBytes, 0) : heapBytes(outcome);
+            Write write = new Write(header.zxid(), lastZxid, header.cxid(), needsTxn ? txn : OMITTED, outcome);
+            writes.add(header.sessionId(), header.zxid(), write, bytes);
+        }
+    }
 
     private static long heapBytes(Outcome outcome) {
         String path = outcome.path();

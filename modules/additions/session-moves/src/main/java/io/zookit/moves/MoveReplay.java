@@ -134,7 +134,7 @@ final class MoveReplay {
         JuteWriter body = new JuteWriter(256);
         ErrorCode error;
         try {
-            error = ResponseSequencer.writeResponse(connection, write, executed.txn(), executed.outcome(), body);
+            error = ResponseSequencer.writeResponse(write, executed.txn(), executed.outcome(), body);
             // The old member may have failed before it audited the write. A repeated line is better than none.
             audit.decided(connection, connection.peer(), write.code(), write.body(), executed.outcome());
         } catch (RuntimeException mismatch) {

@@ -9,18 +9,16 @@ import org.jspecify.annotations.Nullable;
 /** The options with which the command-line tools name their certificate files. Each sets a client property, and enables TLS. */
 public enum TlsOption {
     /** The client's certificate. */
-    CERT("zookeeper.ssl.keyStore.location", "The client certificate, in PEM format."),
+    CERT("zookeeper.ssl.keyStore.location"),
     /** The private key of that certificate. */
-    KEY("zookeeper.ssl.keyStore.keyLocation", "The private key of that certificate."),
+    KEY("zookeeper.ssl.keyStore.keyLocation"),
     /** The trusted authorities. */
-    CACERT("zookeeper.ssl.trustStore.location", "The CA certificates that verify the servers.");
+    CACERT("zookeeper.ssl.trustStore.location");
 
     private final String property;
-    private final String description;
 
-    TlsOption(String property, String description) {
+    TlsOption(String property) {
         this.property = property;
-        this.description = description;
     }
 
     /** Returns the name of the option, such as {@code --cert}. */
@@ -31,11 +29,6 @@ public enum TlsOption {
     /** Returns the environment variable that holds its default, such as {@code ZK_CERT}. */
     public String variable() {
         return "ZK_" + name();
-    }
-
-    /** Returns a help text. */
-    public String description() {
-        return description + " Enables TLS. Default: " + variable() + ".";
     }
 
     /**

@@ -9,18 +9,7 @@ import org.jspecify.annotations.Nullable;
  * some fail to close, and does so only once: a concurrent caller waits for the first caller and then finds the stack
  * empty. Thread-safe.
  *
- * <p>Push each resource before starting it, so that the same close cleans up after a partial startup:
- *
- * <pre>
- *   try {
- *       stack.push(storage::close);
- *       storage.open();
- *       ...
- *   } catch (RuntimeException failed) {
- *       stack.closeAfter(failed);
- *       throw failed;
- *   }
- * </pre>
+ * <p>Push each resource before starting it, so that the same close cleans up after a partial startup.
  */
 public final class ClosingStack implements AutoCloseable {
     /** An action that releases a resource. It must be safe to run even if the resource was never started. */
@@ -56,7 +45,7 @@ public final class ClosingStack implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
-        Throwable first = closeAll(null);
+        Throwable first = closeAll();
         if (first instanceof RuntimeException unchecked) {
             throw unchecked;
         }
@@ -69,22 +58,13 @@ public final class ClosingStack implements AutoCloseable {
     }
 
     /**
-     * Runs all actions after a failure.
-     *
-     * @param failure the original failure, to which failures of the actions are added as suppressed exceptions
-     */
-    public synchronized void closeAfter(Exception failure) {
-        closeAll(failure);
-    }
-
-    /**
      * Runs all actions and returns the first failure. Errors are caught too, so that a missing plugin class or an
      * exhausted heap does not leak a port or a lock. The interrupt status is cleared for each action and restored at
      * the end, because an action that is interrupted leaves its threads and connections open.
      */
-    private @Nullable Throwable closeAll(@Nullable Throwable earlier) {
+    private @Nullable Throwable closeAll() {
         closed = true;
-        Throwable first = earlier;
+        Throwable first = null;
         boolean interrupted = false;
         while (!closings.isEmpty()) {
             interrupted |= Thread.interrupted();

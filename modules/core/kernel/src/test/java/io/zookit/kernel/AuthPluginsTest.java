@@ -89,7 +89,7 @@ class AuthPluginsTest {
                         "given by the application: the plugin auth/two cannot start: NoSuchFileException: /no/such/key"),
                 refused.reasons());
         assertInstanceOf(NoSuchFileException.class, refused.getCause());
-        running.closeAfter(refused);
+        running.close();
         assertEquals(List.of("start one", "start two", "close two", "close one"), lifecycleCalls);
     }
 

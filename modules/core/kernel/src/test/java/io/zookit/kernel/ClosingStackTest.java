@@ -71,19 +71,6 @@ class ClosingStackTest {
     }
 
     @Test
-    void theStartupFailureRemainsThePrimaryException() {
-        RuntimeException reason = new IllegalStateException("reason");
-        RuntimeException closing = new IllegalStateException("closing");
-        stack.push(() -> closed.add("storage"));
-        stack.push(() -> {
-            throw closing;
-        });
-        stack.closeAfter(reason);
-        assertArrayEquals(new Throwable[] {closing}, reason.getSuppressed());
-        assertEquals(List.of("storage"), closed);
-    }
-
-    @Test
     void nothingStartsAfterClose() {
         stack.close();
         assertThrows(IllegalStateException.class, () -> stack.push(() -> {}));

@@ -158,10 +158,11 @@ public final class DataLimit {
     }
 
     private static boolean mayGrow(Txn txn) {
-return switch (txn) {
-case Txn.Create _, Txn.SetData _, Txn.SetAcl _ -> true;
-case Txn.Delete _, Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> false;
-};
+        return switch (txn) {
+            case Txn.Create _, Txn.SetData _, Txn.SetAcl _ -> true;
+            case Txn.Delete _, Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ ->
+                false;
+        };
     }
 
     /**

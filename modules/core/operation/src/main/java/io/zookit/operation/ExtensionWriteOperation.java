@@ -82,10 +82,16 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
                 Txn part = txn.parts().get(i);
                 Outcome result = outcome.parts().get(i);
                 byte[] data = switch (part) {
-case Txn.Create create -> create.data();
-case Txn.SetData set -> set.data();
-case Txn.Delete _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Rejected _ -> null;
-};
+                    case Txn.Create create -> create.data();
+                    case Txn.SetData set -> set.data();
+                    case Txn.Delete _,
+                            Txn.SetAcl _,
+                            Txn.Check _,
+                            Txn.Multi _,
+                            Txn.CreateSession _,
+                            Txn.CloseSession _,
+                            Txn.Rejected _ -> null;
+                };
                 changes.add(new AppliedChange(
                         Objects.requireNonNull(result.path()),
                         data == null ? new byte[0] : data.clone(),

@@ -20,6 +20,14 @@ public record RelayParts(
         SessionPasswords passwords,
         LimitListener violations) {
     static RelayParts of(StateComponents state, LimitComponents limits, OutputComponents output) {
-        return new RelayParts(state.server, output.replies, output.reads, limits.memory, output.audit, state.access, state.parts.passwords(), limits.violations);
+        return new RelayParts(
+                state.server,
+                output.replies,
+                output.reads,
+                limits.memory,
+                output.audit,
+                state.access,
+                state.parts.passwords(),
+                limits.violations);
     }
 }

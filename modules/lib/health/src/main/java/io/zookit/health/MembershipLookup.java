@@ -20,12 +20,7 @@ public interface MembershipLookup {
      * @param config the data of {@code /zookeeper/config}
      * @param details the complete status, if the caller is an operator and the server supports queries
      */
-    record Identity(int idByte, String config, @Nullable MemberStatus details) {
-        /** Creates a result without details. */
-        public Identity(int idByte, String config) {
-            this(idByte, config, null);
-        }
-    }
+    record Identity(int idByte, String config, @Nullable MemberStatus details) {}
 
     /** Returns the identity of the server at an address, or empty if it cannot be read. */
     Optional<Identity> identify(Endpoint server);

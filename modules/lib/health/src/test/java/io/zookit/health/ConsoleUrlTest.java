@@ -29,8 +29,9 @@ class ConsoleUrlTest {
                 .set("console_http_address", http)
                 .set("console_https_address", https)
                 .build();
-        ServerLine line =
-                host == null ? null : new ServerLine(1, List.of(new ServerLine.Address(host, 2888, 3888)), true, "");
+        ServerLine line = host == null
+                ? null
+                : new ServerLine(1, List.of(new ServerLine.Address(host, 2888, 3888)), true, "", "");
         assertEquals(Optional.ofNullable(expected), ConsoleUrl.of(report, line));
     }
 }

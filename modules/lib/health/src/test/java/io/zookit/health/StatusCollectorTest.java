@@ -107,7 +107,7 @@ class StatusCollectorTest {
                 command -> command.equals("srvr")
                         ? srvr
                         : command + " is not executed because it is not in the whitelist.\n");
-        sessions.put(new Endpoint("zk" + id, 2181), new MembershipLookup.Identity(id, CLASSIC));
+        sessions.put(new Endpoint("zk" + id, 2181), new MembershipLookup.Identity(id, CLASSIC, null));
     }
 
     private void addHealthyEnsemble() {

@@ -63,23 +63,25 @@ final class LatencyRecorder {
      * @param waiting the number of messages queued for sending on the link
      */
     void received(long link, QuorumMessage message, int waiting, long nowMillis) {
-switch (message) {
-case QuorumMessage.Ack ack -> {
-int place = (int) ack.zxid() & (PROPOSALS - 1);
-String learner = learners.get(link);
-if (learner != null && zxids[place] == ack.zxid()) {
-replica.measured("ack_latency", learner, nowMillis - proposedMillis[place]);
-}
-}
-case QuorumMessage.FollowerInfo follower -> {
-String server = Long.toString(follower.info().serverId());
-// Remove the server's earlier link: no link-down event arrives for a link that was closed locally.
-learners.values().remove(server);
-learners.put(link, server);
-}
-case QuorumMessage.Pong _ when learners.containsKey(link) -> replica.measured("learner_handler_qp_size", learners.getOrDefault(link, ""), waiting);
-default -> {}
-}
+        switch (message) {
+            case QuorumMessage.Ack ack -> {
+                int place = (int) ack.zxid() & (PROPOSALS - 1);
+                String learner = learners.get(link);
+                if (learner != null && zxids[place] == ack.zxid()) {
+                    replica.measured("ack_latency", learner, nowMillis - proposedMillis[place]);
+                }
+            }
+            case QuorumMessage.FollowerInfo follower -> {
+                String server = Long.toString(follower.info().serverId());
+                // Remove the server's earlier link: no link-down event arrives for a link that was closed locally.
+                learners.values().remove(server);
+                learners.put(link, server);
+            }
+            case QuorumMessage.Pong _
+            when learners.containsKey(link) ->
+                replica.measured("learner_handler_qp_size", learners.getOrDefault(link, ""), waiting);
+            default -> {}
+        }
     }
 
     /** Forgets a closed link. */

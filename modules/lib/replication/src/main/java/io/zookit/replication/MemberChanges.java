@@ -59,9 +59,11 @@ final class MemberChanges {
         }
         MembershipChange change =
                 new MembershipChange(request.joining(), request.leaving(), request.members(), request.fromVersion());
-return switch (change.applyTo(now, votersMin, zxid)) {
-case MembershipChange.Outcome.Proposable next -> new MembershipAnswer.Proposable(next.membership().text());
-case MembershipChange.Outcome.Refused refused -> new MembershipAnswer.Refused(refused.error(), refused.reason());
-};
+        return switch (change.applyTo(now, votersMin, zxid)) {
+            case MembershipChange.Outcome.Proposable next ->
+                new MembershipAnswer.Proposable(next.membership().text());
+            case MembershipChange.Outcome.Refused refused ->
+                new MembershipAnswer.Refused(refused.error(), refused.reason());
+        };
     }
 }

@@ -152,8 +152,8 @@ final class PortCertificates {
     }
 
     private Map<Fault, String> check(SelfCheck check, List<ServerContext> checked, Set<Fault> relevant) {
-        Map<Fault, String> faults = check.run(
-                checked.get(0).loaded(), checked.getLast().loaded(), health.now());
+        Map<Fault, String> faults =
+                check.run(checked.get(0).loaded(), checked.getLast().loaded(), health.now());
         faults.keySet().retainAll(relevant);
         return faults;
     }

@@ -21,9 +21,7 @@ public record RevocationSummary(long count, long fingerprint) {
                 .findFirst()
                 .map(incoming -> new RevocationSummary(
                         incoming.size(),
-                        (incoming.fingerprint() * 31
-                                        + files.getLast().fingerprint())
-                                & FINGERPRINT_MASK));
+                        (incoming.fingerprint() * 31 + files.getLast().fingerprint()) & FINGERPRINT_MASK));
     }
 
     /** Adds the summary of a port to the server's status. */

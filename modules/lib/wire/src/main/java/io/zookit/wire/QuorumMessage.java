@@ -142,9 +142,6 @@ public sealed interface QuorumMessage {
      *     and does not pass it on to its observers
      */
     record SessionFencing(long previousEpoch, List<Integer> channelTypes) implements QuorumMessage {
-        public SessionFencing(long previousEpoch) {
-            this(previousEpoch, List.of());
-        }
 
         /** Returns whether a learner that has received this message may send a request. */
         public boolean accepts(ChannelRequest request) {

@@ -25,11 +25,6 @@ public record ServerLine(long id, List<Address> addresses, boolean voter, String
         }
     }
 
-    /** Creates a member whose line has no TLS client address. */
-    public ServerLine(long id, List<Address> addresses, boolean voter, String client) {
-        this(id, addresses, voter, client, "");
-    }
-
     /**
      * Parses {@code server.N=value}.
      *

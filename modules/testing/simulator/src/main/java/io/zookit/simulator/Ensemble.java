@@ -58,7 +58,7 @@ final class Ensemble {
         SortedMap<Long, ServerLine> members = new TreeMap<>();
         voters.forEach((id, votes) -> {
             ServerLine.Address address = new ServerLine.Address("machine" + id + domain, QUORUM_PORT, ELECTION_PORT);
-            members.put(id, new ServerLine(id, List.of(address), votes, ""));
+            members.put(id, new ServerLine(id, List.of(address), votes, "", ""));
         });
         return new Membership(0, members, new TreeMap<>(), new TreeMap<>());
     }

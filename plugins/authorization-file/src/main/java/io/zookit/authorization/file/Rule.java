@@ -3,7 +3,6 @@ package io.zookit.authorization.file;
 import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -29,12 +29,12 @@ final class LinkCounts {
 
     void countSent(QuorumMessage message) {
         sent++;
-lastZxid = switch (message) {
-case QuorumMessage.Inform inform -> inform.zxid();
-case QuorumMessage.InformAndActivate inform -> inform.zxid();
-case QuorumMessage.Proposal proposal -> proposal.zxid();
-default -> lastZxid;
-};
+        lastZxid = switch (message) {
+            case QuorumMessage.Inform inform -> inform.zxid();
+            case QuorumMessage.InformAndActivate inform -> inform.zxid();
+            case QuorumMessage.Proposal proposal -> proposal.zxid();
+            default -> lastZxid;
+        };
     }
 
     /** Resets the counters. */

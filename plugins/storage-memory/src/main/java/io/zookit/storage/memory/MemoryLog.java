@@ -32,8 +32,7 @@ final class MemoryLog implements TransactionLog {
 
     @Override
     public synchronized void append(long zxid, byte[] record) {
-        long last =
-                entries.isEmpty() ? purgedZxid : entries.getLast().zxid();
+        long last = entries.isEmpty() ? purgedZxid : entries.getLast().zxid();
         if (zxid <= last) {
             throw new IllegalStateException(
                     "zxid " + Zxid.text(zxid) + " cannot follow " + Zxid.text(last) + " in the log");

@@ -83,10 +83,10 @@ public final class StandaloneSessions implements SessionRoute {
     /** Handles an applied transaction, if it creates or closes a session. */
     public void applied(PendingTxn write) {
         switch (write.txn()) {
-case Txn.CreateSession(int timeoutMillis) -> created(write.header(), timeoutMillis, write.connection());
-case Txn.CloseSession _ -> closed(write.header().sessionId(), write.connection());
-case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.Rejected _ -> {}
-}
+            case Txn.CreateSession(int timeoutMillis) -> created(write.header(), timeoutMillis, write.connection());
+            case Txn.CloseSession _ -> closed(write.header().sessionId(), write.connection());
+            case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.Rejected _ -> {}
+        }
     }
 
     private void created(TxnHeader header, int timeoutMillis, @Nullable ClientConnection requester) {

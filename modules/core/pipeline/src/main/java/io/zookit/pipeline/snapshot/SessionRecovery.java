@@ -26,10 +26,10 @@ public record SessionRecovery(SessionTable<ClientConnection> table, TxnHistory h
     public void replayed(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
         history.applied(header, txn, recordBytes, outcome);
         switch (txn) {
-case Txn.CreateSession(int timeoutMillis) -> table.add(header.sessionId(), timeoutMillis);
-case Txn.CloseSession _ -> table.remove(header.sessionId());
-case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.Rejected _ -> {}
-}
+            case Txn.CreateSession(int timeoutMillis) -> table.add(header.sessionId(), timeoutMillis);
+            case Txn.CloseSession _ -> table.remove(header.sessionId());
+            case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.Multi _, Txn.Rejected _ -> {}
+        }
     }
 
     @Override

@@ -59,7 +59,7 @@ final class ModelEnsemble {
         Map<Long, ServerLine> members = new TreeMap<>();
         for (long id = 1; id <= SERVERS; id++) {
             ServerLine.Address address = new ServerLine.Address("machine" + id, 2888, 3888);
-            members.put(id, new ServerLine(id, List.of(address), true, ""));
+            members.put(id, new ServerLine(id, List.of(address), true, "", ""));
         }
         return new Membership(0, new TreeMap<>(members), new TreeMap<>(), new TreeMap<>());
     }

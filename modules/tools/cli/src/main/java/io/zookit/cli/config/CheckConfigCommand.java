@@ -140,12 +140,12 @@ public final class CheckConfigCommand extends ToolCommand {
     }
 
     private static String origin(ConfigEntry entry) {
-return switch (entry.origin()) {
-case Origin.FileLine(String file, int line) -> file + ":" + line;
-case Origin.SystemProperty(String name) -> "-D" + name;
-case Origin.Default _ -> "default";
-case Origin.Argument _, Origin.Application _ -> "command line";
-};
+        return switch (entry.origin()) {
+            case Origin.FileLine(String file, int line) -> file + ":" + line;
+            case Origin.SystemProperty(String name) -> "-D" + name;
+            case Origin.Default _ -> "default";
+            case Origin.Argument _, Origin.Application _ -> "command line";
+        };
     }
 
     /** Prints the findings and the verdict, and returns the exit code. */

@@ -1,6 +1,5 @@
 package io.zookit.cli.data;
 
-import java.util.Objects;
 import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.HexConverter;
@@ -21,6 +20,7 @@ import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -98,12 +98,14 @@ public final class DumpCommand extends DataCommand {
     }
 
     private static boolean touches(Txn txn, String wanted) {
-return switch (txn) {
-case Txn.Multi(List<Txn> parts) -> parts.stream().anyMatch(part -> touches(part, wanted));
-case Txn.CloseSession(var paths) -> paths != null && paths.stream().anyMatch(each -> ZnodePath.isWithin(each, wanted));
-case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _ -> ZnodePath.isWithin(Objects.requireNonNull(TxnText.pathOf(txn)), wanted);
-case Txn.CreateSession _, Txn.Rejected _ -> false;
-};
+        return switch (txn) {
+            case Txn.Multi(List<Txn> parts) -> parts.stream().anyMatch(part -> touches(part, wanted));
+            case Txn.CloseSession(var paths) ->
+                paths != null && paths.stream().anyMatch(each -> ZnodePath.isWithin(each, wanted));
+            case Txn.Create _, Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _ ->
+                ZnodePath.isWithin(Objects.requireNonNull(TxnText.pathOf(txn)), wanted);
+            case Txn.CreateSession _, Txn.Rejected _ -> false;
+        };
     }
 
     private void dumpSnapshot(Storage storage, String which, PrintWriter out) {

@@ -122,8 +122,8 @@ final class FakeEnvironment implements Environment {
         }
         return hidesMembership.contains(address)
                 ? Optional.empty()
-                : MemberIdentity.of(
-                        new MembershipLookup.Identity(all.indexOf(address) + 1, configuration + groups + "version=0"));
+                : MemberIdentity.of(new MembershipLookup.Identity(
+                        all.indexOf(address) + 1, configuration + groups + "version=0", null));
     }
 
     @Override

@@ -234,7 +234,8 @@ class TakeoverTest {
 
     @Test
     void twoNamesOfOneMemberAreNotTwoMembers() {
-        MemberIdentity one = MemberIdentity.of(new MembershipLookup.Identity(1, "server.1=a:1:2\nserver.2=b:1:2\n"))
+        MemberIdentity one = MemberIdentity.of(
+                        new MembershipLookup.Identity(1, "server.1=a:1:2\nserver.2=b:1:2\n", null))
                 .orElseThrow();
         Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
         memberships.put(Endpoint.of("a"), Optional.of(one));

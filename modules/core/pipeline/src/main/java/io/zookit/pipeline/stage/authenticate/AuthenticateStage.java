@@ -237,32 +237,32 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
             if (exchange == null) {
                 return AuthVerdict.denied("the scheme failed: begin returned null");
             }
-return switch (exchange.step(packet.credentials())) {
-case AuthStep.Identities authenticated -> {
-                List<Id> ids = List.copyOf(authenticated.ids()).stream()
-                        .map(id -> new Id(packet.scheme().intern(), id))
-                        .toList();
-                BooleanSupplier reauth = exchange.reauthenticateWhen();
-yield new AuthVerdict(
-                        null,
-                        ids,
-                        guarded(authenticated.lasts(), "lasts", "the identities are treated as expired"),
-                        grants,
-                        exchange.finalToken(),
-                        this::denied,
-                        ids.isEmpty() ? packet.scheme() : null,
-                        reauth == null ? null : guarded(reauth, "reauthenticateWhen", "the connection is kept"));
-            }
-case AuthStep.Continue(byte[] token) -> {
-connection.exchange().put(packet.scheme(), exchange);
-yield new AuthVerdict(null, List.of(), () -> false, grants, token, this::denied, null);
-}
-case AuthStep.Denied(String reason) -> {
-closesForRetry = exchange.sendsElsewhere();
-yield AuthVerdict.denied(reason);
-}
-case null -> AuthVerdict.denied("the scheme failed: step returned null");
-};
+            return switch (exchange.step(packet.credentials())) {
+                case AuthStep.Identities authenticated -> {
+                    List<Id> ids = List.copyOf(authenticated.ids()).stream()
+                            .map(id -> new Id(packet.scheme().intern(), id))
+                            .toList();
+                    BooleanSupplier reauth = exchange.reauthenticateWhen();
+                    yield new AuthVerdict(
+                            null,
+                            ids,
+                            guarded(authenticated.lasts(), "lasts", "the identities are treated as expired"),
+                            grants,
+                            exchange.finalToken(),
+                            this::denied,
+                            ids.isEmpty() ? packet.scheme() : null,
+                            reauth == null ? null : guarded(reauth, "reauthenticateWhen", "the connection is kept"));
+                }
+                case AuthStep.Continue(byte[] token) -> {
+                    connection.exchange().put(packet.scheme(), exchange);
+                    yield new AuthVerdict(null, List.of(), () -> false, grants, token, this::denied, null);
+                }
+                case AuthStep.Denied(String reason) -> {
+                    closesForRetry = exchange.sendsElsewhere();
+                    yield AuthVerdict.denied(reason);
+                }
+                case null -> AuthVerdict.denied("the scheme failed: step returned null");
+            };
         }
 
         /**

@@ -238,7 +238,7 @@ public final class ResponseSequencer {
         if (!connection.isClosed()) {
             JuteWriter body =
                     replies.begin(connection, request.xid(), state.tree().lastZxid());
-            replies.end(connection, writeResponse(connection, request, txn, outcome, body));
+            replies.end(connection, writeResponse(request, txn, outcome, body));
         }
         if (txn instanceof Txn.CloseSession) {
             replies.close(connection);
@@ -248,8 +248,7 @@ public final class ResponseSequencer {
     }
 
     /** Writes the response body of an applied write, and returns its error code. */
-    public static ErrorCode writeResponse(
-            ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome, JuteWriter writer) {
+    public static ErrorCode writeResponse(WriteRequest<?> request, Txn txn, Outcome outcome, JuteWriter writer) {
         if (outcome.error() == ErrorCode.OK) {
             request.writeResponse(txn, outcome, writer);
         }
