@@ -61,7 +61,7 @@ public final class Operations {
                 new GetDataOperation(extensions),
                 new GetAclOperation(),
                 new GetChildrenOperation(OpCode.GET_CHILDREN),
-                new GetChildrenOperation(OpCode.GET_CHILDREN2),
+                new GetChildrenOperation(OpCode.GET_CHILDREN2, true),
                 new SyncOperation(),
                 new PingOperation(),
                 new WatchesOperation(OpCode.CHECK_WATCHES),

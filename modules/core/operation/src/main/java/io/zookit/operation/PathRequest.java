@@ -8,8 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the path as the client sent it; it is only used for lookups, so it needs no validation
  * @param watch whether to set a one-shot watch
+ * @param cursor the cursor of a {@link io.zookit.wire.ChildPageRequest}, or {@code null} for any other read
  */
-record PathRequest(@Nullable String path, boolean watch) implements RequestBody {
+record PathRequest(
+        @Nullable String path, boolean watch, @Nullable String cursor) implements RequestBody {
+    PathRequest(@Nullable String path, boolean watch) {
+        this(path, watch, null);
+    }
+
     @Override
     public @Nullable String znode() {
         return path;

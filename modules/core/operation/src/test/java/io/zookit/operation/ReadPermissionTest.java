@@ -26,6 +26,7 @@ import io.zookit.tree.TreeOptions;
 import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
 import io.zookit.wire.ChangesRequest;
+import io.zookit.wire.ChildPageRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
 import java.lang.reflect.Field;
@@ -79,6 +80,10 @@ class ReadPermissionTest {
             plain(OpCode.GET_DATA, Kind.NEEDS_READ, read(SECRET)),
             plain(OpCode.GET_CHILDREN, Kind.NEEDS_READ, read(SECRET)),
             plain(OpCode.GET_CHILDREN2, Kind.NEEDS_READ, read(SECRET)),
+            extended("child page", OpCode.GET_CHILDREN2.code(), Kind.NEEDS_READ, writer -> {
+                byte[] body = ChildPageRequest.encode(SECRET, "");
+                writer.writeRaw(body, 0, body.length);
+            }),
             plain(OpCode.GET_ACL, Kind.NEEDS_READ, fields(SECRET)),
             plain(OpCode.GET_ALL_CHILDREN_NUMBER, Kind.NEEDS_READ, fields(SECRET)),
             plain(OpCode.SET_WATCHES, Kind.NEEDS_READ, fields(2L, 1, SECRET, 1, SECRET, 1, SECRET)),

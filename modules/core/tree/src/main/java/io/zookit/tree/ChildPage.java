@@ -2,6 +2,8 @@ package io.zookit.tree;
 
 import io.zookit.model.Check;
 import io.zookit.tree.HeapUsage.Part;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +108,18 @@ final class ChildPage {
                 consumer.accept(child);
             }
         }
+    }
+
+    /** Returns the children whose hashes are from {@code first} to {@code last}, inclusive. */
+    List<Znode> between(long first, long last, LeafStore leaves) {
+        List<Znode> children = new ArrayList<>();
+        for (int index = 0; index < slots.length; index++) {
+            Znode child = hash(slots[index]) >= first && hash(slots[index]) <= last ? slot(index, leaves) : null;
+            if (child != null) {
+                children.add(child);
+            }
+        }
+        return children;
     }
 
     /** Finds the child whose name is the characters {@code from} to {@code to} of a path, given the name's hash. */

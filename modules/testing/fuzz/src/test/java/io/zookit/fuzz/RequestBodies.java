@@ -2,6 +2,7 @@ package io.zookit.fuzz;
 
 import io.zookit.model.OpCode;
 import io.zookit.wire.ChangesRequest;
+import io.zookit.wire.ChildPageRequest;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
 
@@ -82,8 +83,13 @@ public final class RequestBodies {
                 body.writeInt(random.anyInt());
             }
             case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN2 -> {
-                body.writeString(random.path());
-                body.writeBoolean(random.oneIn(2));
+                if (operation == OpCode.GET_CHILDREN2 && random.oneIn(2)) {
+                    byte[] page = ChildPageRequest.encode(random.path(), random.of("", "0".repeat(24), "x"));
+                    body.writeRaw(page, 0, page.length);
+                } else {
+                    body.writeString(random.path());
+                    body.writeBoolean(random.oneIn(2));
+                }
             }
             case GET_ACL, SYNC, GET_EPHEMERALS, GET_ALL_CHILDREN_NUMBER -> body.writeString(random.path());
             case MULTI -> parts(body, WRITE_PARTS);

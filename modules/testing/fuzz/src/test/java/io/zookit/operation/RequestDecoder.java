@@ -4,6 +4,7 @@ import io.zookit.fuzz.Decoder;
 import io.zookit.fuzz.RequestBodies;
 import io.zookit.model.CreateMode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.ChildPageRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.WireFormatException;
@@ -78,6 +79,10 @@ public final class RequestDecoder implements Decoder<RequestBody> {
             output.writeString(reconfig.wish().leaving());
             output.writeString(reconfig.wish().members());
             output.writeLong(reconfig.wish().fromVersion());
+        } else if (request instanceof PathRequest page && page.cursor() != null) {
+            byte[] withEmptyPath = ChildPageRequest.encode("", page.cursor());
+            output.writeString(page.path());
+            output.writeRaw(withEmptyPath, Integer.BYTES, withEmptyPath.length - Integer.BYTES);
         } else if (request instanceof PathRequest read) {
             output.writeString(read.path());
             if (hasWatch(code)) {
