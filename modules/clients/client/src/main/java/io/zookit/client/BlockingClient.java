@@ -98,6 +98,11 @@ public final class BlockingClient {
         return read(() -> client.children(path, watcher));
     }
 
+    /** See {@link Client#childPage}. */
+    public ChildPage childPage(String path, String cursor) {
+        return read(() -> client.childPage(path, cursor));
+    }
+
     /** See {@link Client#childrenWithData}. */
     public ChildData childrenWithData(String path) {
         return read(() -> client.childrenWithData(path));

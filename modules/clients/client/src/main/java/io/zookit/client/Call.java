@@ -54,6 +54,9 @@ final class Call<T> {
     final String path;
 
     final byte[] body;
+    /** The body for a server other than Zookit, which may not tolerate further fields. */
+    byte[] standardBody;
+
     final Decoder<T> decoder;
     final CompletableFuture<T> result;
     private final OutstandingBytesLimit bytesLimit;
@@ -119,6 +122,7 @@ final class Call<T> {
         this.number = operation.code();
         this.path = path;
         this.body = body;
+        this.standardBody = body;
         this.decoder = decoder;
         this.result = result;
         this.bytesLimit = bytesLimit;
@@ -185,7 +189,7 @@ final class Call<T> {
         return new ClientException(failure.code(), failure.path(), false, failure.getMessage() + hint);
     }
 
-    private Completion failed(ClientException cause) {
+    Completion failed(ClientException cause) {
         ClientException failure = withChroot(cause);
         return new Completion(direct, () -> {
             bytesLimit.release(body.length);

@@ -3,6 +3,8 @@ package io.zookit.client;
 import io.zookit.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the open {@link ChangeStream} instances of a client. Used only by the callback thread, except for
@@ -11,10 +13,13 @@ import java.util.List;
 final class ChangeStreams {
     private final StreamRequests requests;
     private final boolean isLongLived;
+    private final Supplier<@Nullable Throwable> ioFailure;
     private final List<ChangeStream> streams = new ArrayList<>();
     private SessionState state = SessionState.CONNECTING;
 
-    ChangeStreams(StreamRequests requests, boolean isLongLived) {
+    /** @param ioFailure returns what has ended the I/O thread, if it has failed */
+    ChangeStreams(StreamRequests requests, boolean isLongLived, Supplier<@Nullable Throwable> ioFailure) {
+        this.ioFailure = ioFailure;
         this.isLongLived = isLongLived;
         this.requests = requests;
     }
@@ -36,7 +41,10 @@ final class ChangeStreams {
     }
 
     private void applyState(ChangeStream stream) {
-        if (state.isFinal()) {
+        Throwable cause = ioFailure.get();
+        if (cause != null) {
+            stream.end(ClientException.ofIoThread("", false, cause));
+        } else if (state.isFinal()) {
             stream.end(new ClientException(
                     state == SessionState.AUTH_FAILED ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED,
                     "",

@@ -8,6 +8,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.ReloadReport;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.wire.ChildPageRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RequestEncoder;
@@ -75,7 +76,7 @@ public final class Client implements AutoCloseable {
         sender = new RequestSender(servers, series, environment, driver);
         keeper = new KeeperCalls(sender);
         streamCalls = new StreamCalls(servers, sender);
-        streams = new ChangeStreams(streamCalls, series.isLongLived);
+        streams = new ChangeStreams(streamCalls, series.isLongLived, () -> series.ioFailure);
         stateListeners.add(streams::state);
         series.lossListener = streams::lost;
         blockingView = new Client(this, sender.with(Delivery.BLOCKING), null, null);
@@ -398,6 +399,26 @@ public final class Client implements AutoCloseable {
     /** Returns the children of a znode. The watcher is notified when a child is next created or deleted. */
     public CompletableFuture<Children> children(String path, @Nullable Consumer<WatchEvent> watcher) {
         return sender.read(OpCode.GET_CHILDREN2, path, Responses::children, Watches.Kind.CHILDREN, watcher);
+    }
+
+    /**
+     * Returns one page of a znode's children, for lists that are too long for {@link #children}. A child that exists during the whole listing is
+     * in exactly one page, and any other in at most one. A server without this operation returns all children as the only page.
+     *
+     * <p>Fails with {@link ErrorCode#BAD_ARGUMENTS} if the session has reconnected or moved to a server that cannot continue the listing. Discard
+     * the earlier pages then, and start again.
+     *
+     * @param cursor {@link ChildPage#FIRST}, or the cursor of the previous page
+     */
+    public CompletableFuture<ChildPage> childPage(String path, String cursor) {
+        String name = sender.toServer(path);
+        Call<ChildPage> call = sender.call(
+                OpCode.GET_CHILDREN2,
+                path,
+                ChildPageRequest.encode(name, cursor),
+                body -> Responses.childPage(body, path, cursor));
+        call.standardBody = RequestEncoder.pathWithoutWatch(name);
+        return sender.send(call);
     }
 
     /**

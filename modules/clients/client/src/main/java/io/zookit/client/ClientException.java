@@ -28,6 +28,14 @@ public final class ClientException extends RuntimeException {
         this.overtaken = overtaken;
     }
 
+    /** Returns the failure of a request whose client has ended with its I/O thread. */
+    static ClientException ofIoThread(String path, boolean mayHaveHappened, Throwable cause) {
+        ClientException failure = new ClientException(
+                ErrorCode.SYSTEM_ERROR, path, mayHaveHappened, "The client's I/O thread has failed: " + cause);
+        failure.initCause(cause);
+        return failure;
+    }
+
     /** Returns the message for an error code in a response. */
     static String messageOf(ErrorCode code, String path) {
         return code

@@ -116,7 +116,7 @@ final class ClientSession {
         this.sessionCredentials = new SessionCredentials(options);
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
-        this.stateHolder = new SessionStateHolder(callbacks, options.stateListener(), series.directListeners);
+        this.stateHolder = new SessionStateHolder(callbacks, options.stateListener(), series);
         this.timers = new SessionTimers(requestedTimeout);
         this.heartbeats = new Heartbeats(frames, timers);
         this.watchers = new WatcherDispatcher(servers, callbacks);

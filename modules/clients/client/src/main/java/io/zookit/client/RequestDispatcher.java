@@ -112,7 +112,7 @@ final class RequestDispatcher {
         }
         calls.send(call);
         call.sentAt = now;
-        frames.write(call.xid, call.number, call.body);
+        frames.write(call.xid, call.number, sessionCredentials.supportsChanges() ? call.body : call.standardBody);
     }
 
     private void sendWaiting(long now) {
@@ -212,6 +212,10 @@ final class RequestDispatcher {
             callbacks.complete(call.failed(
                     ErrorCode.MARSHALLING_ERROR, !call.isRepeatable(), "Cannot decode the response: " + unreadable));
             throw unreadable;
+        } catch (RuntimeException | Error fatal) {
+            // The call is no longer pending, so the end of the I/O thread would not fail it.
+            callbacks.complete(call.failed(ClientException.ofIoThread(call.path, !call.isRepeatable(), fatal)));
+            throw fatal;
         }
     }
 

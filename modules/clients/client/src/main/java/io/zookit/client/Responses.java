@@ -1,6 +1,7 @@
 package io.zookit.client;
 
 import io.zookit.model.Acl;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
@@ -18,6 +19,16 @@ final class Responses {
     static Children children(JuteReader body) {
         List<String> names = body.readStrings();
         return new Children(names, body.readStat());
+    }
+
+    /** A server without pages ignores the cursor, and sends all children and no cursor of its own. */
+    static ChildPage childPage(JuteReader body, String path, String cursor) {
+        Children children = children(body);
+        if (body.remaining() == 0 && !cursor.isEmpty()) {
+            throw new ClientException(
+                    ErrorCode.BAD_ARGUMENTS, path, false, "This server cannot continue the listing of " + path);
+        }
+        return new ChildPage(children.names(), children.stat(), body.remaining() == 0 ? "" : body.readRequiredString());
     }
 
     static AccessList accessList(JuteReader body) {

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class SessionSeries {
     final ClientOptions options;
     final boolean isLongLived;
+
+    /** What has ended the I/O thread, if it has failed. */
+    volatile @Nullable Throwable ioFailure;
+
     final List<Acl> defaultAcl;
     final Credentials credentials = new Credentials();
     final ConnectFailures connectFailures = new ConnectFailures();

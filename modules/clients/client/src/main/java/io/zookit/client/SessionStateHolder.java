@@ -7,15 +7,14 @@ import java.util.function.Consumer;
 final class SessionStateHolder {
     private final ClientSession.Callbacks callbacks;
     private final Consumer<SessionState> listener;
-    private final StateListeners directListeners;
+    private final SessionSeries series;
     private volatile SessionState state = SessionState.CONNECTING;
     /** The reason why authentication failed. */
     private String refusal = "";
 
     /** @param listener receives each state after the initial one, on the callback thread */
-    SessionStateHolder(
-            ClientSession.Callbacks callbacks, Consumer<SessionState> listener, StateListeners directListeners) {
-        this.directListeners = directListeners;
+    SessionStateHolder(ClientSession.Callbacks callbacks, Consumer<SessionState> listener, SessionSeries series) {
+        this.series = series;
         this.callbacks = callbacks;
         this.listener = listener;
     }
@@ -38,7 +37,7 @@ final class SessionStateHolder {
 
     void publish(SessionState next) {
         callbacks.later(() -> listener.accept(next));
-        callbacks.direct(() -> directListeners.accept(next));
+        callbacks.direct(() -> series.directListeners.accept(next));
     }
 
     /** Records why authentication failed, before the session ends for that reason. */
@@ -52,6 +51,11 @@ final class SessionStateHolder {
      * @param mayHaveHappened whether a server may have executed the request
      */
     void fail(Call<?> call, boolean mayHaveHappened) {
+        Throwable ioFailure = series.ioFailure;
+        if (ioFailure != null) {
+            callbacks.complete(call.failed(ClientException.ofIoThread(call.path, mayHaveHappened, ioFailure)));
+            return;
+        }
         boolean isRefused = state == SessionState.AUTH_FAILED;
         callbacks.complete(call.failed(
                 isRefused ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED,

@@ -124,8 +124,9 @@ final class SocketDriver implements Runnable {
                 runOnce();
             }
             flush();
-        } catch (IOException failure) {
-            LOG.error("The client's selector failed", failure);
+        } catch (IOException | RuntimeException | Error failure) {
+            session.series().ioFailure = failure;
+            LOG.error("The client's I/O thread has failed, which closes the client", failure);
         } finally {
             // Fail all pending requests, whatever has ended this thread.
             session.series().latest().abandon();

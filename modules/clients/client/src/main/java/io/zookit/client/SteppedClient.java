@@ -52,7 +52,8 @@ public final class SteppedClient {
                         steps.add(step);
                     }
                 }),
-                isLongLived);
+                isLongLived,
+                () -> null);
         series = new SessionSeries(
                 options.withStateListener(state -> {
                     streams.state(state);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.security.ClientSecurity;
 import io.zookit.client.security.Wire;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
@@ -74,6 +75,47 @@ class ReceivingTest {
             }
             driver.execute(session::abandon);
             thread.join();
+        }
+    }
+
+    @Test
+    void aFailedIoThreadReportsItsCauseAndNoExpiry() throws Exception {
+        OutOfMemoryError cause = new OutOfMemoryError("Java heap space");
+        try (LoopbackServer server =
+                        new LoopbackServer(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), new byte[0]);
+                CallbackThread callbacks = new CallbackThread("test")) {
+            ServerList servers = ServerList.parse(server.address(), new Random(1));
+            SessionSeries series = new SessionSeries(ClientOptions.of(server.address()), true);
+            ClientSession session = new ClientSession(series, servers, callbacks);
+            SocketDriver driver = new SocketDriver(
+                    session,
+                    new AddressSelector(servers.servers(), InetAddress::getAllByName, new Random(1)),
+                    ClientSecurity.of(Map.of(), false),
+                    callbacks,
+                    new Random(1),
+                    1024);
+            Call<Integer> decoded = new Call<>(
+                    OpCode.GET_DATA,
+                    "/a",
+                    RequestEncoder.pathWithoutWatch("/a"),
+                    _ -> {
+                        throw cause;
+                    },
+                    new CompletableFuture<>(),
+                    new OutstandingBytesLimit(1));
+            Call<Integer> pending = SessionWithoutSocket.setData();
+            Call<Integer> later = SessionWithoutSocket.setData();
+            driver.execute(() -> session.submit(decoded, SocketDriver.now()));
+            driver.execute(() -> session.submit(pending, SocketDriver.now()));
+            driver.run();
+            driver.execute(() -> session.submit(later, SocketDriver.now()));
+            for (Call<Integer> call : List.of(decoded, pending, later)) {
+                ClientException failure = SessionWithoutSocket.failureOf(call);
+                assertEquals(ErrorCode.SYSTEM_ERROR, failure.code());
+                assertEquals(cause, failure.getCause());
+                assertEquals(call.equals(pending), failure.mayHaveHappened());
+            }
+            assertEquals(SessionState.CLOSED, session.state());
         }
     }
 

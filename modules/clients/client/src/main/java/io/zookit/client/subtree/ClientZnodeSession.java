@@ -133,6 +133,7 @@ public final class ClientZnodeSession implements ZnodeSession {
         } catch (ClientException failure) {
             return switch (failure.code()) {
                 case CONNECTION_LOSS,
+                        SYSTEM_ERROR,
                         API_ERROR,
                         OPERATION_TIMEOUT,
                         REQUEST_TIMEOUT,
