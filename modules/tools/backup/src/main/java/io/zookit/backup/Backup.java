@@ -145,6 +145,10 @@ public final class Backup {
             if (failure.getCause() instanceof RuntimeException known) {
                 throw known;
             }
+            if (failure.getCause() instanceof OutOfMemoryError tooLarge) {
+                throw new BackupException(
+                        "Too little memory for this backup. Raise -Xmx in CLIENT_JVMFLAGS.", tooLarge);
+            }
             throw new IllegalStateException(failure.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -152,7 +156,7 @@ public final class Backup {
         }
     }
 
-    /** Fails the attempt when the connection is lost. After a failed authentication, the requests fail and report its cause. */
+    /** Fails the attempt when the connection is lost. If the authentication or the I/O thread fails, the requests report the cause. */
     private static final class ConnectionWatcher {
         private final CompletableFuture<BackupSummary> result;
         private boolean wasConnected;
@@ -164,14 +168,14 @@ public final class Backup {
         void changed(SessionState state) {
             if (state == SessionState.CONNECTED) {
                 wasConnected = true;
-            } else if (wasConnected && state != SessionState.AUTH_FAILED) {
+            } else if (wasConnected && state != SessionState.AUTH_FAILED && state != SessionState.CLOSED) {
                 result.completeExceptionally(new ConnectionLostException());
             }
         }
     }
 
     /** The backup must start over. */
-    private static final class ConnectionLostException extends RuntimeException {
+    static final class ConnectionLostException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 }

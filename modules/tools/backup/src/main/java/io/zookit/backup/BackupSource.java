@@ -33,12 +33,13 @@ interface BackupSource {
     }
 
     /**
-     * The children of a znode.
+     * The children of a znode, or one page of them.
      *
      * @param stats the stat of every child, or empty if the server did not return them. If the server returned stats,
      *     every child is readable
+     * @param cursor the position of the next page, or an empty string after the last one
      */
-    record Listing(Collection<String> names, Map<String, Stat> stats) {
+    record Listing(Collection<String> names, Map<String, Stat> stats, String cursor) {
         /** Returns the names without those that are known to be ephemeral. */
         Iterator<String> withoutEphemerals() {
             return names.stream()
@@ -54,11 +55,13 @@ interface BackupSource {
     void accessList(String path, Callback<AccessList> answer);
 
     /**
-     * Lists the children of a znode. Unlike the other responses, this one may arrive out of order, and after the events of later changes.
+     * Lists the children of a znode. Unlike the other responses, this one may arrive out of order, and after the events of later changes. A child
+     * that exists throughout is in exactly one page. Any other is in at most one, and has an event.
      *
      * @param expected the number of children in a recent stat
+     * @param cursor that of the previous page, or an empty string for the first one
      */
-    void children(String path, int expected, Callback<Listing> answer);
+    void children(String path, int expected, String cursor, Callback<Listing> answer);
 
     void stat(String path, Callback<Stat> answer);
 

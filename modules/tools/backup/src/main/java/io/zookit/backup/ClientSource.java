@@ -1,31 +1,23 @@
 package io.zookit.backup;
 
 import io.zookit.client.AccessList;
-import io.zookit.client.ChildStats;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.DataTogether;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
+import io.zookit.client.subtree.BoundedListing;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Stat;
 import io.zookit.subtree.SavedZnode;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** A {@link BackupSource} backed by a client. Its methods must be called on the client's callback thread, so that responses are handled in order. */
 final class ClientSource implements BackupSource {
-
-    /**
-     * The maximum number of children to list with their stats. Longer child lists are read without stats, to limit the
-     * response size.
-     */
-    private static final int CHILD_STATS_MAX = 100_000;
-
     private final Client client;
     private final ConnectionSettings connection;
     private final CompletableFuture<?> result;
@@ -76,19 +68,13 @@ final class ClientSource implements BackupSource {
     }
 
     @Override
-    public void children(String path, int expected, Callback<Listing> response) {
-        String serverPath = connection.toServer(path);
-        CompletableFuture<Listing> listing = expected > CHILD_STATS_MAX
-                ? names(serverPath)
-                : client.tryChildrenWithStats(serverPath)
-                        .thenCompose(listed -> listed.map(ChildStats::children)
-                                .map(stats -> CompletableFuture.completedFuture(new Listing(stats.keySet(), stats)))
-                                .orElseGet(() -> names(serverPath)));
-        request(path, listing, response);
-    }
-
-    private CompletableFuture<Listing> names(String serverPath) {
-        return client.children(serverPath, null).thenApply(children -> new Listing(children.names(), Map.of()));
+    public void children(String path, int expected, String cursor, Callback<Listing> response) {
+        request(
+                path,
+                BoundedListing.read(client, connection.toServer(path), expected, cursor)
+                        .thenApply(part -> new Listing(
+                                part.page().names(), part.stats(), part.page().cursor())),
+                response);
     }
 
     @Override
@@ -126,8 +112,15 @@ final class ClientSource implements BackupSource {
     /** Checks that a read has failed only because the znode is absent. NO_NODE is a valid result; any other failure ends the backup. */
     private static void checkAbsent(String what, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+        if (cause instanceof OutOfMemoryError tooLarge) {
+            throw tooLarge;
+        }
         if (!(cause instanceof ClientException known)) {
             throw new IllegalStateException(what + " could not be read", cause);
+        }
+        if (known.code() == ErrorCode.BAD_ARGUMENTS) {
+            // The session has moved to a server that cannot continue a listing.
+            throw new Backup.ConnectionLostException();
         }
         if (known.code() != ErrorCode.NO_NODE) {
             throw toException(what, known.code(), String.valueOf(known.getMessage()));
@@ -155,7 +148,7 @@ final class ClientSource implements BackupSource {
         }
         try {
             step.run();
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | OutOfMemoryError failure) {
             stopped = true;
             result.completeExceptionally(failure);
         }

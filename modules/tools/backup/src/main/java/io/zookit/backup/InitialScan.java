@@ -1,6 +1,7 @@
 package io.zookit.backup;
 
 import io.zookit.client.AccessList;
+import io.zookit.client.ChildPage;
 import io.zookit.client.Data;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The first phase of a backup, which reads every znode once, parents first, with pipelined requests. Memory is bounded
- * by the pending requests and the child names of a few znodes.
+ * by the pending requests and a few pages of child names.
  *
  * <p>If the server can list children with their stats, ephemeral znodes are skipped without being read. Data is never
  * taken from such a listing, because it lacks ACLs and container and TTL types, and does not distinguish null from
@@ -43,11 +44,11 @@ final class InitialScan {
         void end();
     }
 
-    /** The children of a znode that have not been read yet. */
-    private record Names(LinkedPath parent, Iterator<String> remaining) {}
+    /** The children in a page that have not been read yet, and the cursor of the next page. */
+    private record Names(LinkedPath parent, Iterator<String> remaining, String cursor) {}
 
     /** A znode whose children have yet to be listed. */
-    private record Parent(LinkedPath link, int children) {}
+    private record Parent(LinkedPath link, int children, String cursor) {}
 
     /** A znode whose ACL and data length are known. */
     private record SizedZnode(LinkedPath link, String path, AccessList list) {}
@@ -122,6 +123,9 @@ final class InitialScan {
                 return new LinkedPath(last.parent(), last.remaining().next());
             }
             names.pop();
+            if (!last.cursor().isEmpty()) {
+                parents.push(new Parent(last.parent(), 0, last.cursor()));
+            }
         }
         return null;
     }
@@ -195,7 +199,7 @@ final class InitialScan {
         }
         listener.znode(ZnodeRead.of(path, data, sized.list().entries()));
         if (stat.numChildren() > 0) {
-            parents.push(new Parent(sized.link(), stat.numChildren()));
+            parents.push(new Parent(sized.link(), stat.numChildren(), ChildPage.FIRST));
         }
     }
 
@@ -205,14 +209,14 @@ final class InitialScan {
         pathChars += path.length();
         pendingRequests++;
         pendingListings++;
-        source.children(path, parent.children(), children -> {
+        source.children(path, parent.children(), parent.cursor(), children -> {
             pendingRequests--;
             pendingListings--;
             pathChars -= path.length();
             if (children != null) {
                 // Skip ephemeral children as if they did not exist. If a persistent znode later replaces an ephemeral
                 // child, a watch event reports the creation.
-                names.push(new Names(link, children.withoutEphemerals()));
+                names.push(new Names(link, children.withoutEphemerals(), children.cursor()));
             }
             advance();
         });

@@ -1,6 +1,7 @@
 package io.zookit.backup;
 
 import io.zookit.backup.ChangedZnodes.State;
+import io.zookit.client.ChildPage;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
@@ -29,8 +30,8 @@ final class UnreportedZnodeFinder {
 
     private record Parent(String path, long listedZxid, int children) {}
 
-    /** Children that have not been checked yet. */
-    private record Names(Parent parent, Iterator<String> left) {}
+    /** The children in a page that have not been checked yet, and the cursor of the next page. */
+    private record Names(Parent parent, Iterator<String> left, String cursor) {}
 
     private final BackupSource source;
     private final ConsistentCut cut;
@@ -79,20 +80,23 @@ final class UnreportedZnodeFinder {
                 requestStat(ZnodePath.child(names.parent().path(), names.left().next()), names.parent());
             } else {
                 uncheckedChildren.remove();
+                if (!names.cursor().isEmpty()) {
+                    requestChildren(names.parent(), names.cursor());
+                }
             }
         }
         while (!parents.isEmpty() && uncheckedChildren.size() + pendingListings < LISTS_MAX) {
-            requestChildren(parents.remove());
+            parentChars -= parents.element().path().length();
+            requestChildren(parents.remove(), ChildPage.FIRST);
         }
     }
 
-    private void requestChildren(Parent parent) {
+    private void requestChildren(Parent parent, String cursor) {
         pendingListings++;
-        parentChars -= parent.path().length();
-        source.children(parent.path(), parent.children(), children -> {
+        source.children(parent.path(), parent.children(), cursor, children -> {
             pendingListings--;
             if (children != null && children.stats().isEmpty()) {
-                uncheckedChildren.add(new Names(parent, children.names().iterator()));
+                uncheckedChildren.add(new Names(parent, children.names().iterator(), children.cursor()));
             } else if (children != null) {
                 children.stats().forEach((name, stat) -> {
                     String path = ZnodePath.child(parent.path(), name);

@@ -250,15 +250,26 @@ final class BusyServer implements BackupSource {
     }
 
     @Override
-    public void children(String path, int expected, Callback<Listing> answer) {
+    public void children(String path, int expected, String cursor, Callback<Listing> answer) {
         // Like the client's fallback, a list may be delivered after later responses and events.
         boolean late = random.nextInt(4) == 0;
-        request(path, node -> listing(path), late ? listing -> deliveries.add(() -> answer.take(listing)) : answer);
+        request(
+                path,
+                node -> listing(path, cursor),
+                late ? listing -> deliveries.add(() -> answer.take(listing)) : answer);
     }
 
-    /** Half of the lists have stats, unless a child is unreadable. */
-    private Listing listing(String path) {
+    /** Half of the lists come in pages, by ranges of a hash. Half of the others have stats, unless a child is unreadable. */
+    private Listing listing(String path, String cursor) {
         List<String> names = childrenOf(path);
+        if (!cursor.isEmpty() || random.nextBoolean()) {
+            int start = cursor.isEmpty() ? 0 : Integer.parseInt(cursor);
+            int end = start + 1 + random.nextInt(3);
+            List<String> page = names.stream()
+                    .filter(name -> (name.hashCode() & 7) >= start && (name.hashCode() & 7) < end)
+                    .toList();
+            return new Listing(page, Map.of(), end > 7 ? "" : Integer.toString(end));
+        }
         Map<String, Stat> stats = new TreeMap<>();
         if (random.nextBoolean() && !(path.equals("/") && nodes.containsKey(SECRET))) {
             for (String name : names) {
@@ -266,7 +277,7 @@ final class BusyServer implements BackupSource {
                 stats.put(name, stat(child, nodes.get(child)));
             }
         }
-        return new Listing(names, stats);
+        return new Listing(names, stats, "");
     }
 
     @Override

@@ -47,6 +47,31 @@ class ChildStatsBackupTest {
         assertTrue(without.requests() > EPHEMERALS && with.requests() < 40, with + " " + without);
     }
 
+    @Test
+    void aWideZnodeIsReadInPages() throws IOException {
+        try (LocalServer server =
+                        new LocalServer(directory.resolve("data"), Map.of("protocol.keeper.enabled", "false"));
+                Client client = Client.connect(ClientOptions.of(server.connectString()))) {
+            List<String> paths = IntStream.range(0, 1_500)
+                    .mapToObj(i -> "/queue/" + "n".repeat(300) + i)
+                    .toList();
+            client.blocking().create("/queue", null, PERSISTENT);
+            paths.stream()
+                    .map(path -> client.create(path, null, PERSISTENT))
+                    .toList()
+                    .forEach(Client::await);
+            new Backup(
+                            new ConnectionSettings(server.connectString(), List.of(), Map.of(), null),
+                            Clock.systemUTC(),
+                            RestoreTest.SILENT)
+                    .take("/queue", directory.resolve("backup"));
+            assertEquals(
+                    1 + paths.size(),
+                    BackupReader.verify(directory.resolve("backup")).znodes());
+            assertTrue(read(directory.resolve("backup")).keySet().containsAll(paths));
+        }
+    }
+
     private Result backUp(boolean withPlugin) throws IOException {
         Path home = Files.createTempDirectory(directory, "server");
         try (LocalServer server = new LocalServer(

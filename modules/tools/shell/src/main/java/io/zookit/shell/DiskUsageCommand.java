@@ -43,13 +43,14 @@ final class DiskUsageCommand extends ExtendedCommand {
 
     @Override
     void run(Shell shell) {
-        SubtreeWalk walk = SubtreeWalk.over(
-                shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.NONE);
-        if (largest > 0) {
-            printLargest(shell, walk);
-        } else {
-            printTotals(shell, walk);
-        }
+        SubtreeWalk.unordered(shell, shell.path(path.isEmpty() ? shell.currentPath() : path), walk -> {
+            unreadable = 0;
+            if (largest > 0) {
+                printLargest(shell, walk);
+            } else {
+                printTotals(shell, walk);
+            }
+        });
         if (unreadable > 0) {
             throw CommandException.failed(
                     "The sizes are incomplete: " + Plural.of(unreadable, "znode and its", "znodes and their")
@@ -81,7 +82,8 @@ final class DiskUsageCommand extends ExtendedCommand {
         }
         all.sort(Comparator.<Totals>comparingInt(sum -> sum.depth)
                 .reversed()
-                .thenComparing(Comparator.comparingLong(sum -> -sum.bytes)));
+                .thenComparing(Comparator.comparingLong(sum -> -sum.bytes))
+                .thenComparing(sum -> sum.path));
         all.forEach(sum -> print(shell, sum.path, sum.bytes, sum.znodes));
     }
 

@@ -43,6 +43,7 @@ final class ErrorMessages {
     private static String reason(ClientException failure) {
         return switch (failure.code()) {
             case CONNECTION_LOSS, AUTH_FAILED, API_ERROR -> "\n" + failure.getMessage();
+            case SYSTEM_ERROR -> failure.getCause() == null ? "" : "\n" + failure.getMessage();
             default -> "";
         };
     }

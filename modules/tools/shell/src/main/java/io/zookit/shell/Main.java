@@ -105,7 +105,8 @@ public final class Main {
                 terminal,
                 environment.getOrDefault("VISUAL", environment.getOrDefault("EDITOR", windows ? "notepad" : "vi")),
                 home == null ? null : Path.of(home, ".zkcli_history"),
-                environment.getOrDefault("ZK_AUTH", ""));
+                environment.getOrDefault("ZK_AUTH", ""),
+                isTerminal(ERROR_TERMINAL_PROPERTY) ? System.err : null);
     }
 
     /** @param properties the system properties, which configure TLS and SASL */

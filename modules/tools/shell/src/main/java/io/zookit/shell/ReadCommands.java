@@ -5,6 +5,7 @@ import io.zookit.client.Children;
 import io.zookit.client.Client;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
+import io.zookit.client.subtree.BoundedListing;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
@@ -56,8 +57,11 @@ final class ReadCommands {
             listTree(shell, arguments);
             return;
         }
+        Consumer<WatchEvent> watcher = watcher(shell, arguments, "ls", "ls [-w] path");
         Children children = Client.await(
-                shell.client().children(arguments.path(), watcher(shell, arguments, "ls", "ls [-w] path")));
+                watcher == null
+                        ? BoundedListing.readAll(shell.client(), arguments.path())
+                        : shell.client().children(arguments.path(), watcher));
         List<String> names = children.names().stream().sorted().toList();
         if (arguments.has(JSON)) {
             shell.out().println(Json.text(names));

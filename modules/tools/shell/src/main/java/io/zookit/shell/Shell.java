@@ -78,6 +78,7 @@ final class Shell implements AutoCloseable {
     private volatile Consumer<String> warnings;
     private @Nullable Predicate<String> confirmation;
     private boolean finished;
+    private int progressChars;
 
     /**
      * @param options the connection options; their listeners are not used
@@ -144,7 +145,15 @@ final class Shell implements AutoCloseable {
                 throw new CommandException("Command not found: Command not found " + name, Main.EXIT_UNKNOWN_COMMAND);
             }
         } catch (ClientException failure) {
-            throw CommandException.failed(describe(name, failure));
+            throw CommandException.failed(
+                    failure.getCause() instanceof OutOfMemoryError ? outOfMemory(name) : describe(name, failure));
+        } catch (OutOfMemoryError _) {
+            throw CommandException.failed(outOfMemory(name));
+        } catch (IllegalStateException unexpected) {
+            // Client.await wraps the errors of the callback thread.
+            throw unexpected.getCause() instanceof OutOfMemoryError
+                    ? CommandException.failed(outOfMemory(name))
+                    : unexpected;
         } catch (IllegalArgumentException invalid) {
             // An argument that the client rejects must not end the shell and its session.
             throw CommandException.failed(String.valueOf(invalid.getMessage()));
@@ -153,6 +162,11 @@ final class Shell implements AutoCloseable {
         } finally {
             out.flush();
         }
+    }
+
+    private static String outOfMemory(String command) {
+        return "The shell has too little memory for " + command + ". Raise ZK_CLIENT_HEAP, its heap in MB."
+                + (WRITE_COMMANDS.contains(command) ? "\n" + ErrorMessages.MAY_HAVE_HAPPENED : "");
     }
 
     private String describe(String command, ClientException failure) {
@@ -318,6 +332,16 @@ final class Shell implements AutoCloseable {
     /** Returns whether large deletions need confirmation. */
     boolean promptsForConfirmation() {
         return confirmation != null;
+    }
+
+    /** Replaces the line that shows a command's progress on a terminal. An empty text erases it. */
+    void progress(String text) {
+        PrintStream terminal = settings.progress();
+        if (terminal != null && progressChars + text.length() > 0) {
+            terminal.print("\r" + " ".repeat(progressChars) + "\r" + text);
+            terminal.flush();
+            progressChars = text.length();
+        }
     }
 
     /** @throws CommandException if the user declines */

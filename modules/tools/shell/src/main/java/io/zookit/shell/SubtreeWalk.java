@@ -1,11 +1,13 @@
 package io.zookit.shell;
 
 import io.zookit.client.AccessList;
+import io.zookit.client.ChildPage;
 import io.zookit.client.ChildStats;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
+import io.zookit.client.subtree.BoundedListing;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * batches. The data is not requested as part of that list, because the size of the response would not be known in
  * advance, and because the list does not distinguish null from empty data. Wherever such a list is unavailable, the
  * stats of many siblings are read before their data, so that their sizes determine how many are prefetched.
+ *
+ * <p>A traversal {@linkplain #unordered without an order} holds only one page of a znode's children.
  */
 final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private static final int PREFETCH_ZNODES = 200;
@@ -51,6 +55,15 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     /** The maximum number of child stats held in memory. */
     private static final int CHILD_STATS_MAX = 100_000;
 
+    private static final int ATTEMPTS_MAX = 3;
+
+    /** How the children of a znode are listed. */
+    private enum Mode {
+        NAMES,
+        WITH_STATS,
+        PAGES
+    }
+
     /** The fields to read in addition to the stat and the children. */
     enum Content {
         NONE,
@@ -62,7 +75,7 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
      * One znode.
      *
      * @param depth 0 for the top of the subtree
-     * @param names the children; may be empty at the depth limit
+     * @param names the children, or their first page; may be empty at the depth limit
      * @param data {@code null} if it was not requested or the znode has none
      * @param acl empty if it was not requested
      * @param error the error that prevented reading the znode, or {@code null}
@@ -94,13 +107,25 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     }
 
     /** The stat and the children of a znode. The map is empty if the stats of the children are unknown. */
-    private record Listing(Stat stat, List<String> names, Map<String, Stat> childStats) {
+    private record Listing(Stat stat, List<String> names, Map<String, Stat> childStats, String cursor) {
+        Listing(Stat stat, List<String> names, Map<String, Stat> childStats) {
+            this(stat, names, childStats, "");
+        }
+
+        static Listing of(BoundedListing part) {
+            return new Listing(
+                    part.page().stat(),
+                    part.page().names(),
+                    part.stats(),
+                    part.page().cursor());
+        }
+
         static Listing of(ChildStats listed) {
             return new Listing(listed.stat(), List.copyOf(listed.children().keySet()), listed.children());
         }
     }
 
-    private record Result(Node node, Map<String, Stat> childStats) {}
+    private record Result(Node node, Map<String, Stat> childStats, String cursor) {}
 
     /** A znode to visit. */
     private static final class PendingZnode extends LinkedPath {
@@ -116,6 +141,12 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         /** The result, if the server refused the request of {@link #readStats}. */
         private @Nullable Result unreadable;
 
+        /** The next page of children, if the znode itself has been visited. Otherwise empty. */
+        private String cursor = ChildPage.FIRST;
+
+        /** Whether the parent has several pages, which shows that the server checks the READ permission for a stat. */
+        private boolean isFromPage;
+
         private final int depth;
         private @Nullable CompletableFuture<Result> response;
 
@@ -129,7 +160,7 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private final Client client;
     private final Content content;
     private final int depthMax;
-    private final boolean usesChildStats;
+    private final Mode mode;
     private final @Nullable Consumer<WatchEvent> watcher;
     private final BatchedDataReader batches;
     private final Deque<PendingZnode> pending = new ArrayDeque<>();
@@ -142,15 +173,11 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private boolean supportsMultiRead;
 
     private SubtreeWalk(
-            Client client,
-            Content content,
-            int depthMax,
-            boolean usesChildStats,
-            @Nullable Consumer<WatchEvent> watcher) {
+            Client client, Content content, int depthMax, Mode mode, @Nullable Consumer<WatchEvent> watcher) {
         this.client = client;
         this.content = content;
         this.depthMax = depthMax;
-        this.usesChildStats = usesChildStats;
+        this.mode = mode;
         this.watcher = watcher;
         this.batches = new BatchedDataReader(client);
     }
@@ -170,7 +197,28 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
      * @param depthMax 0 for the top only
      */
     static SubtreeWalk over(Client client, String top, Content content, int depthMax) {
-        return new SubtreeWalk(client, content, depthMax, true, null).start(top);
+        return new SubtreeWalk(client, content, depthMax, Mode.WITH_STATS, null).start(top);
+    }
+
+    /**
+     * Passes a traversal with siblings in any order to a reader. If the session changes to a server that cannot continue a listing, the reader is
+     * called again with a new traversal, and must discard what it has read.
+     */
+    static void unordered(Shell shell, String top, Consumer<SubtreeWalk> reader) {
+        for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+            try {
+                reader.accept(
+                        new SubtreeWalk(shell.client(), Content.NONE, Integer.MAX_VALUE, Mode.PAGES, null).start(top));
+                return;
+            } catch (CursorRefusedException _) {
+                shell.err().println("The session has changed its server, so " + top + " must be listed again.");
+            }
+        }
+        throw CommandException.failed("The listing was interrupted " + ATTEMPTS_MAX + " times. Nothing was changed.");
+    }
+
+    private static final class CursorRefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
     /**
@@ -179,7 +227,7 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
      * @param watcher the child watch to set on each znode, or {@code null} for none
      */
     static SubtreeWalk listingEach(Client client, String top, @Nullable Consumer<WatchEvent> watcher) {
-        return new SubtreeWalk(client, Content.NONE, Integer.MAX_VALUE, false, watcher).start(top);
+        return new SubtreeWalk(client, Content.NONE, Integer.MAX_VALUE, Mode.NAMES, watcher).start(top);
     }
 
     private SubtreeWalk start(String top) {
@@ -221,14 +269,32 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
             supportsMultiRead |= !result.childStats().isEmpty();
             prefetchedChars -= node.path().length();
             boolean deleted = node.error() != null && node.error().code() == ErrorCode.NO_NODE;
-            if (!deleted) {
-                next = node;
-                List<String> children = node.depth() < depthMax ? node.names() : List.of();
-                children.stream()
-                        .sorted(Comparator.reverseOrder())
-                        .forEach(name -> pending.push(new PendingZnode(
-                                znode, name, result.childStats().get(name))));
+            if (deleted) {
+                continue;
             }
+            if (znode.cursor.isEmpty()) {
+                next = node;
+            } else if (node.error() != null) {
+                throw node.error().code() == ErrorCode.BAD_ARGUMENTS ? new CursorRefusedException() : node.error();
+            }
+            pushChildren(znode, result);
+        }
+    }
+
+    /** Pushes the children in a result. If another page follows, their parent stays below them. */
+    private void pushChildren(PendingZnode parent, Result result) {
+        boolean isPage = !parent.cursor.isEmpty() || !result.cursor().isEmpty();
+        parent.cursor = result.cursor();
+        if (!parent.cursor.isEmpty()) {
+            parent.stat = result.node().stat();
+            pending.push(parent);
+        }
+        List<String> names = parent.depth < depthMax ? result.node().names() : List.of();
+        for (String name : names.stream().sorted(Comparator.reverseOrder()).toList()) {
+            PendingZnode child =
+                    new PendingZnode(parent, name, result.childStats().get(name));
+            child.isFromPage = isPage;
+            pending.push(child);
         }
     }
 
@@ -240,7 +306,7 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
             // batches of one.
             return first.response;
         }
-        if (content != Content.NONE) {
+        if (content != Content.NONE || first.isFromPage) {
             readStats();
         }
         CompletableFuture<Result> response = request(first);
@@ -326,6 +392,10 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private CompletableFuture<Result> read(String path, PendingZnode znode) {
         int depth = znode.depth;
         Stat known = znode.stat;
+        if (mode == Mode.PAGES && (known == null || known.numChildren() > 0 || !znode.cursor.isEmpty())) {
+            return BoundedListing.read(client, path, known == null ? 0 : known.numChildren(), znode.cursor)
+                    .thenApply(part -> result(path, depth, Listing.of(part), null, List.of()));
+        }
         if (content == Content.NONE) {
             return list(path, depth, known).thenApply(listing -> result(path, depth, listing, null, List.of()));
         }
@@ -362,10 +432,11 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private CompletableFuture<Listing> list(String path, int depth, @Nullable Stat known) {
         if (known == null) {
             return listNames(path)
-                    .thenCompose(names ->
-                            usesChildStats && depth < depthMax && names.names().size() > 1
-                                    ? listWithStats(path, names.stat(), () -> CompletableFuture.completedFuture(names))
-                                    : CompletableFuture.completedFuture(names));
+                    .thenCompose(names -> mode == Mode.WITH_STATS
+                                    && depth < depthMax
+                                    && names.names().size() > 1
+                            ? listWithStats(path, names.stat(), () -> CompletableFuture.completedFuture(names))
+                            : CompletableFuture.completedFuture(names));
         }
         return known.numChildren() == 0 || depth >= depthMax
                 ? CompletableFuture.completedFuture(new Listing(known, List.of(), Map.of()))
@@ -384,20 +455,24 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     }
 
     private CompletableFuture<Listing> listNames(String path) {
-        return client.children(path, watcher)
+        return (watcher == null ? BoundedListing.readAll(client, path) : client.children(path, watcher))
                 .thenApply(children -> new Listing(children.stat(), children.names(), Map.of()));
     }
 
     private static Result result(String path, int depth, Listing listing, byte @Nullable [] data, List<Acl> acl) {
         return new Result(
-                new Node(path, depth, listing.names(), listing.stat(), data, acl, null), listing.childStats());
+                new Node(path, depth, listing.names(), listing.stat(), data, acl, null),
+                listing.childStats(),
+                listing.cursor());
     }
 
-    private static Result failed(String path, int depth, Throwable failure) {
+    private Result failed(String path, int depth, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
         if (cause instanceof ClientException error
-                && (error.code() == ErrorCode.NO_NODE || error.code() == ErrorCode.NO_AUTH)) {
-            return new Result(new Node(path, depth, List.of(), null, null, List.of(), error), Map.of());
+                && (error.code() == ErrorCode.NO_NODE
+                        || error.code() == ErrorCode.NO_AUTH
+                        || (mode == Mode.PAGES && error.code() == ErrorCode.BAD_ARGUMENTS))) {
+            return new Result(new Node(path, depth, List.of(), null, null, List.of(), error), Map.of(), "");
         }
         throw new CompletionException(cause);
     }

@@ -3,15 +3,10 @@ package io.zookit.shell;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
-import io.zookit.client.subtree.ClientZnodeSession;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
-import io.zookit.subtree.PathStack;
-import io.zookit.subtree.Plural;
-import io.zookit.subtree.SubtreeDeletion;
-import io.zookit.subtree.SubtreeException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands that modify znodes. */
 final class WriteCommands {
-    private static final int DEFAULT_DELETE_BATCH_SIZE = 1000;
-    /** Deleting more znodes than this needs confirmation. */
-    private static final int DELETES_WITHOUT_CONFIRMATION = 20;
     /** The number of ACL changes that {@code setAcl -R} sends before it waits for their responses. */
     private static final int ACL_BATCH_SIZE = 200;
     /** The option that reads raw data from a file, or from standard input for {@code -}. */
@@ -51,7 +43,7 @@ final class WriteCommands {
                         1,
                         WriteCommands::set),
                 new Command("delete", "[-v version] path", Set.of(), Set.of("v"), 1, WriteCommands::delete),
-                new Command("deleteall", "path [-b batch size]", Set.of(), Set.of("b"), 1, WriteCommands::deleteAll),
+                new Command("deleteall", "path [-b batch size]", Set.of(), Set.of("b"), 1, DeleteAllCommand::run),
                 new Command(
                         "setAcl",
                         "[-s] [-v version] [-R] path acl",
@@ -159,42 +151,6 @@ final class WriteCommands {
                             + " Please use 'delete [-v version] path' instead.");
         }
         Client.await(shell.client().delete(arguments.path(), version(arguments)));
-    }
-
-    private static void deleteAll(Shell shell, Arguments arguments) {
-        arguments.requireAtMost(1);
-        int batchSize = Math.max(1, arguments.number("b", DEFAULT_DELETE_BATCH_SIZE));
-        PathStack childrenFirst = new PathStack();
-        SubtreeWalk walk = SubtreeWalk.over(shell.client(), arguments.path(), SubtreeWalk.Content.NONE);
-        while (walk.hasNext()) {
-            childrenFirst.push(walk.next().readable().path());
-        }
-        if (childrenFirst.size() > DELETES_WITHOUT_CONFIRMATION) {
-            shell.confirm(Plural.znodes(childrenFirst.size()) + " will be deleted: " + arguments.path()
-                    + " and its descendants.");
-        }
-        boolean batched = arguments.number("b", -1) >= 0 || childrenFirst.size() == 1;
-        if (batched || !deleteAtomically(shell.client(), arguments.path(), childrenFirst.size())) {
-            try {
-                SubtreeDeletion.ofListed(arguments.path(), childrenFirst, batchSize)
-                        .run(new ClientZnodeSession(shell.client()));
-            } catch (SubtreeException rejected) {
-                throw CommandException.failed(ErrorMessages.of(rejected.code(), rejected.path()));
-            }
-        }
-    }
-
-    /** Returns false, with nothing deleted, if the server cannot delete this subtree in one transaction. */
-    private static boolean deleteAtomically(Client client, String path, int znodes) {
-        try {
-            Client.await(client.deleteAtomically(path, znodes));
-            return true;
-        } catch (ClientException failure) {
-            return switch (failure.code()) {
-                case UNIMPLEMENTED, NO_AUTH, NOT_EMPTY, BAD_ARGUMENTS -> false;
-                default -> throw failure;
-            };
-        }
     }
 
     private static void setAccessList(Shell shell, Arguments arguments) {
