@@ -17,7 +17,8 @@ class MetricsTest {
     private final Metrics metrics = new Metrics(statistics, registry);
 
     private Map<String, Number> lines() {
-        return metrics.lines(facts, RuntimeFacts.NOT_COLLECTED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0, 2)));
+        return metrics.lines(
+                facts, RuntimeFacts.NOT_COLLECTED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0, 2, false, Map.of())));
     }
 
     @Test

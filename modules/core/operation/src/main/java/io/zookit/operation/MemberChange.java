@@ -12,4 +12,7 @@ public interface MemberChange {
      * @param zxid the zxid of the transaction that would carry the change
      */
     MembershipAnswer respond(MembershipRequest request, long zxid);
+
+    /** Reports that the client of a refused request may change the membership. The servers that it names may then join. */
+    default void refusedDespitePermission(MembershipRequest request) {}
 }

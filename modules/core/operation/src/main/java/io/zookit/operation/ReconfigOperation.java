@@ -49,10 +49,15 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
     public Txn prepare(Reconfig request, PrepareContext context) {
         MembershipAnswer answer =
                 context.members().respond(request.wish(), context.header().zxid());
+        PendingZnode config = context.pending().find(ZnodePath.CONFIG);
         if (answer instanceof MembershipAnswer.Refused refused) {
+            if (refused.error() != ErrorCode.RECONFIG_DISABLED
+                    && config != null
+                    && context.allows(ZnodePath.CONFIG, config.acl(), Permissions.WRITE)) {
+                context.members().refusedDespitePermission(request.wish());
+            }
             return Rejection.of(refused.error());
         }
-        PendingZnode config = context.pending().find(ZnodePath.CONFIG);
         if (config == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }

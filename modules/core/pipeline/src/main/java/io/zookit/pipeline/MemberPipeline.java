@@ -29,6 +29,8 @@ import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.MembershipAnswer;
+import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.ReplicaEvent.Forwarded;
 import io.zookit.spi.consensus.ReplicaEvent.Proposed;
 import java.util.function.Consumer;
@@ -218,7 +220,18 @@ public final class MemberPipeline implements Replication {
     }
 
     static MemberChange memberChange(Consensus consensus) {
-        return ((EnsembleConsensus) consensus)::changeMembers;
+        EnsembleConsensus ensemble = (EnsembleConsensus) consensus;
+        return new MemberChange() {
+            @Override
+            public MembershipAnswer respond(MembershipRequest request, long zxid) {
+                return ensemble.changeMembers(request, zxid);
+            }
+
+            @Override
+            public void refusedDespitePermission(MembershipRequest request) {
+                ensemble.handle(new ConsensusEvent.ServersNamed(request.joining() + "," + request.members()));
+            }
+        };
     }
 
     /** @param moves the history of the recovered state */

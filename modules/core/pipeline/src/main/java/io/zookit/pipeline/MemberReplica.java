@@ -9,6 +9,7 @@ import io.zookit.pipeline.stage.accept.ClientPort;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.log.LogStage;
 import io.zookit.snapshotting.SnapshotPreloader;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.ReplicaEvent.ClientAddressChanged;
@@ -285,6 +286,11 @@ final class MemberReplica implements EnsembleReplica {
     @Override
     public Map<String, String> initialAttributes() {
         return peers.attributes.own();
+    }
+
+    @Override
+    public Optional<ConsensusEvent.AdmissionPolicy> initialAdmission() {
+        return peers.initialAdmission();
     }
 
     @Override

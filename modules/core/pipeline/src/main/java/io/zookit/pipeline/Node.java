@@ -30,6 +30,8 @@ import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.pipeline.thread.CycleTimer;
 import io.zookit.snapshotting.DigestComparison;
 import io.zookit.snapshotting.Recovery;
+import io.zookit.spi.consensus.ConsensusEvent;
+import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
 import java.net.InetSocketAddress;
@@ -180,7 +182,7 @@ public final class Node implements AutoCloseable {
         return operators.inspection;
     }
 
-    /** Returns the operations that take and restore storage.snapshots. */
+    /** Returns the operations that take and restore snapshots. */
     public Administration administration() {
         return operators.administration;
     }
@@ -285,6 +287,10 @@ public final class Node implements AutoCloseable {
                 if (decided.compareAndSet(false, true)) {
                     replaceLimits(changed.pipeline());
                     relays.reload(changed.gateways());
+                    EnsembleOptions ensemble = changed.ensemble();
+                    if (ensemble != null && member != null && member.peers.secret != null) {
+                        member.peers.secret.verifyMembers(ensemble.verifiesMembers());
+                    }
                     new GrantReload(state.access.grants(), state.server.connections(), output.replies)
                             .apply(replaceGrants, requesterId);
                 }
@@ -295,6 +301,13 @@ public final class Node implements AutoCloseable {
             if (decided.compareAndSet(false, true)) {
                 throw late;
             }
+        }
+    }
+
+    /** Lets servers prove their membership at the addresses in some {@code server.N} entries, which the membership lacks so far. */
+    public void nameServers(String entries) {
+        if (state.parts.consensus() instanceof EnsembleConsensus ensemble) {
+            ensemble.handle(new ConsensusEvent.ServersNamed(entries));
         }
     }
 

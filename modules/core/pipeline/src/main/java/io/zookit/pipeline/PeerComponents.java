@@ -9,6 +9,7 @@ import io.zookit.pipeline.member.peer.SharedSettings;
 import io.zookit.pipeline.member.peer.StatusAttributes;
 import io.zookit.pipeline.member.peer.StoredVoterLimits;
 import io.zookit.pipeline.member.peer.VoterBudgets;
+import io.zookit.pipeline.member.secret.MemberVerification;
 import io.zookit.pipeline.member.secret.PasswordRollback;
 import io.zookit.pipeline.member.secret.SecretDistribution;
 import io.zookit.pipeline.member.secret.StoredSecret;
@@ -17,9 +18,13 @@ import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberChannel;
 import io.zookit.pipeline.member.state.MemberContext;
 import io.zookit.pipeline.member.state.MoveLog;
+import io.zookit.pipeline.member.state.SessionScope;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.session.EnsemblePasswords;
+import io.zookit.spi.consensus.ConsensusEvent.AdmissionPolicy;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the components with which a member exchanges everything but transactions with the other members. */
@@ -35,6 +40,8 @@ final class PeerComponents {
 
     /** Absent on a shadow, whose sessions are its own. */
     final @Nullable SecretDistribution secret;
+
+    private final boolean isShadow;
 
     PeerComponents(
             MemberContext server,
@@ -74,7 +81,25 @@ final class PeerComponents {
                         configNode,
                         passwords,
                         new StoredSecret(parts.storage(), state.bookkeeping, state.tasks, server.clock()),
-                        new PasswordRollback(server, passwords, state.server.connections(), replies))
+                        new PasswordRollback(server, passwords, state.server.connections(), replies),
+                        new MemberVerification(
+                                server,
+                                passwords,
+                                state.access.control(),
+                                state.options.limits().credentials().isEnforced(),
+                                options.verifiesMembers()))
                 : null;
+        if (secret != null) {
+            writes.propose.beforeEachProposal(secret.verification()::proposes);
+        }
+        isShadow = options.sessionScope() == SessionScope.SHADOW;
+    }
+
+    /** A shadow answers challenges only to learn why it has to wait. */
+    Optional<AdmissionPolicy> initialAdmission() {
+        return secret != null
+                ? Optional.of(secret.verification().policy())
+                : Optional.of(new AdmissionPolicy(false, false, false, List.of()))
+                        .filter(_ -> isShadow);
     }
 }

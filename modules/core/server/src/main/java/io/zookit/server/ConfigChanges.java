@@ -81,6 +81,13 @@ final class ConfigChanges {
         return keys.stream().filter(selected).toList();
     }
 
+    /** Returns the added and changed {@code server.N} entries. */
+    List<String> newServerEntries() {
+        return names(key -> key.startsWith("server.")).stream()
+                .flatMap(key -> read.entry(key).map(entry -> key + "=" + entry.value()).stream())
+                .toList();
+    }
+
     /**
      * Returns an error for each changed limit whose value would be replaced. Startup only warns about such a value, as
      * ZooKeeper tolerates it, but a typing error must not remove a limit from a running server.

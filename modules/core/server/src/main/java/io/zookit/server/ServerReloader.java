@@ -112,6 +112,9 @@ final class ServerReloader implements ConfigReloader {
                         sessionId);
                 running.set(after);
             }
+            if (!dryRun) {
+                node.nameServers(String.join("\n", changes.newServerEntries()));
+            }
         } catch (SettingException | ServerBusyException refused) {
             return ReloadReport.failed(String.valueOf(refused.getMessage()));
         }

@@ -4,7 +4,10 @@ import io.zookit.model.Check;
 import io.zookit.session.EnsembleSecret.Stage;
 import io.zookit.session.SecretCoordinator.Decision;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +131,15 @@ public final class EnsemblePasswords implements SessionPasswords {
                         ? SessionPasswords.mixed(compatible, file)
                         : SessionPasswords.mixed(file, compatible))
                 .fingerprints();
+    }
+
+    /** Returns the HMACs with which members prove their membership. The generated secret proves nothing once the file has replaced it. */
+    public List<UnaryOperator<byte[]>> signers() {
+        return Stream.of(file, use == SecretUse.REQUIRE ? null : generated)
+                .filter(Objects::nonNull)
+                .<UnaryOperator<byte[]>>map(
+                        keyed -> message -> keyed.sign(message).orElseThrow())
+                .toList();
     }
 
     private static boolean isTagged(long sessionId) {

@@ -45,6 +45,7 @@ public final class SecretCoordinator {
      * @param joined whether this is the member's first report since it has synchronized with the leader
      * @param founder whether the member has the default configuration, had no data whenever it joined a leader, and has seen no legacy member
      * @param stored whether the secret is durable
+     * @param verifies whether the member has {@code quorum.verifyMembers}, and has a secret or is a founder
      */
     public record Report(
             long serverId,
@@ -52,7 +53,8 @@ public final class SecretCoordinator {
             boolean joined,
             boolean founder,
             @Nullable EnsembleSecret secret,
-            boolean stored) {}
+            boolean stored,
+            boolean verifies) {}
 
     /**
      * The state of the ensemble.
@@ -143,6 +145,19 @@ public final class SecretCoordinator {
         boolean fileRequired = members.uses().containsValue(SecretUse.REQUIRE)
                 || reports.values().stream().anyMatch(report -> report.use() == SecretUse.REQUIRE);
         return new Decision(secret, fileRequired, isPending(members));
+    }
+
+    /**
+     * Returns whether the members may demand proofs from each other: all of them can give one, or the ensemble is new and has no other member so
+     * far. Call after {@link #decide}, and before that decision is sent.
+     *
+     * @param isEmpty whether the leader has no transaction
+     */
+    public boolean mayVerifyMembers(Members members, boolean isEmpty) {
+        boolean isNew = (isEmpty || isNewEnsemble(members)) && !members.hasLegacy() && !awaitsReport(members);
+        return isNew && quorumReports(members, _ -> true)
+                ? reports.values().stream().allMatch(Report::verifies)
+                : allReport(members, Report::verifies);
     }
 
     private boolean isNewEnsemble(Members members) {

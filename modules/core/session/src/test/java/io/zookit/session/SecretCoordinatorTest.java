@@ -53,7 +53,16 @@ class SecretCoordinatorTest {
 
     private Decision report(long id, EnsemblePasswords member, boolean joined) {
         leader.reported(
-                new Report(id, member.use(), joined, founders.contains(id), member.secret(), true), view(), now);
+                new Report(
+                        id,
+                        member.use(),
+                        joined,
+                        founders.contains(id),
+                        member.secret(),
+                        true,
+                        founders.contains(id) || !member.signers().isEmpty()),
+                view(),
+                now);
         return leader.decide(
                 view(), tag -> sessions.keySet().stream().anyMatch(each -> SessionIds.tagOf(each) == tag), now);
     }
@@ -139,6 +148,43 @@ class SecretCoordinatorTest {
         start(3, SecretUse.GENERATED, null, null);
         sessions.forEach((id, password) -> assertFalse(PUBLIC.matches(id, password)));
         assertEquals(1, generatedKeys);
+    }
+
+    @Test
+    void membersAreVerifiedOnceAllOfThemHaveTheSecret() {
+        runLegacy(PUBLIC);
+        restartAll(SecretUse.GENERATED, null);
+        assertFalse(leader.mayVerifyMembers(view(), false));
+
+        pass(STABLE_MILLIS);
+        assertTrue(leader.mayVerifyMembers(view(), false));
+
+        leader.reported(new Report(3, SecretUse.GENERATED, true, false, secretOf(3), true, false), view(), now);
+        assertFalse(leader.mayVerifyMembers(view(), false));
+    }
+
+    @Test
+    void theFoundersVerifyMembersWithoutTheLastOne() {
+        startFounders(1, 2);
+
+        assertTrue(leader.mayVerifyMembers(view(), true));
+        assertFalse(leader.mayVerifyMembers(view(), false));
+    }
+
+    @Test
+    void onlyARequiredFileReplacesTheGeneratedSecretAsAProof() {
+        found();
+
+        assertEquals(
+                2,
+                new EnsemblePasswords(SecretUse.ISSUE, FILE, secretOf(1), leader)
+                        .signers()
+                        .size());
+        assertEquals(
+                1,
+                new EnsemblePasswords(SecretUse.REQUIRE, FILE, secretOf(1), leader)
+                        .signers()
+                        .size());
     }
 
     @Test

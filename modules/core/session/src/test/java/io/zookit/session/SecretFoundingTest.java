@@ -70,7 +70,7 @@ class SecretFoundingTest {
         private void report(long id, Members view) {
             EnsemblePasswords member = members.get(id);
             boolean stored = Objects.equals(member.secret(), disks.get(id));
-            leader.reported(new Report(id, SecretUse.GENERATED, false, true, member.secret(), stored), view, 0);
+            leader.reported(new Report(id, SecretUse.GENERATED, false, true, member.secret(), stored, true), view, 0);
             Decision decision = leader.decide(view, _ -> false, 0);
             member.decided(decision);
             if (member.newTag() != SessionIds.NO_TAG) {

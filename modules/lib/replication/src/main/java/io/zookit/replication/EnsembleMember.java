@@ -18,6 +18,8 @@ import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
+import io.zookit.wire.AdmissionRefusal;
+import io.zookit.wire.AdmissionState;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.JoinFailure;
 import io.zookit.wire.KnownMemberships;
@@ -25,6 +27,7 @@ import io.zookit.wire.MemberInfo;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.ServerLine;
 import io.zookit.wire.Wait;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.LearnerCounts;
@@ -35,6 +38,7 @@ import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.StoredState;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +67,10 @@ public final class EnsembleMember implements EnsembleConsensus {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
 
     /** A refused server retries every few seconds. */
-    private static final long DUPLICATE_WARNING_INTERVAL_MILLIS = 60_000;
+    private static final long REFUSAL_WARNING_INTERVAL_MILLIS = 60_000;
+
+    /** A stranger can claim any number of ids. */
+    private static final int REFUSAL_WARNINGS_MAX = 16;
 
     private final MemberSettings settings;
     private final MemberRuntime runtime;
@@ -177,7 +184,9 @@ public final class EnsembleMember implements EnsembleConsensus {
                     counts.syncedNonVoters(),
                     counts.syncedObservers(),
                     counts.pendingSyncs(),
-                    node.upstream()));
+                    node.upstream(),
+                    node.verifiesMembers(),
+                    node.outsiders()));
         });
     }
 
@@ -258,11 +267,13 @@ public final class EnsembleMember implements EnsembleConsensus {
         private final EnsembleReplica replica;
         private final MemberLinks links = runtime.links();
         private final StorageBridge bridge;
+        private final StoredHistory history;
         private final StateTransfer transfer;
         private final ActiveMembers members;
         private final List<Integer> channelTypes;
         private final ZabNode node;
         private final LatencyRecorder latencies;
+        private final ConsensusEvent.@Nullable AdmissionPolicy admission;
 
         /** The attributes of the replica. */
         private Map<String, String> attributes = Map.of();
@@ -272,10 +283,13 @@ public final class EnsembleMember implements EnsembleConsensus {
         private String electionCause = "";
         private long nextDuplicateWarningMillis = Long.MIN_VALUE;
 
+        /** The time of each recent warning about a learner that waits, by its id and reason. */
+        private final Map<String, Long> refusalWarnings = new HashMap<>();
+
         /** Loads the stored state. */
         Driver(EnsembleReplica replica) {
             this.replica = replica;
-            StoredHistory history = new StoredHistory(replica.storage());
+            history = new StoredHistory(replica.storage());
             history.finishInstallation();
             history.recoveredFrom(replica.recoveredSnapshotZxid());
 
@@ -294,6 +308,10 @@ public final class EnsembleMember implements EnsembleConsensus {
                     "a channel type is not an even number from 2000 to 2998");
             StoredState state = history.read(emptyVote(), recovered.known(), recovered.undecided());
             node = new ZabNode(settings.zab(), recovered.active(), state, random.nextLong(), bridge, this);
+            admission = replica.initialAdmission().orElse(null);
+            if (admission != null) {
+                node.supportAdmission(history.values().admission(), runtime.authenticatesPeers());
+            }
             latencies = new LatencyRecorder(replica, clock.monotonicMillis());
             publish(replica.initialAttributes());
             updateStatus();
@@ -313,6 +331,9 @@ public final class EnsembleMember implements EnsembleConsensus {
         void start() {
             updateStatus();
             replica.handle(new ReplicaEvent.MembershipChanged(node.membership().text()));
+            if (admission != null) {
+                onEvent(admission);
+            }
             node.start(clock.monotonicMillis());
         }
 
@@ -345,6 +366,9 @@ public final class EnsembleMember implements EnsembleConsensus {
                             linkOf(send.learner()),
                             new QuorumMessage.ChannelResponse(response.type(), response.body()));
                 }
+                case ConsensusEvent.AdmissionPolicy(boolean enabled, boolean started, boolean protects, var signers) ->
+                    node.admissionChanged(enabled, new AdmissionState(started, protects), signers);
+                case ConsensusEvent.ServersNamed(String entries) -> node.serversNamed(entries);
                 case ConsensusEvent.StateReloaded _ -> bridge.stateReloaded();
                 case ConsensusEvent.SnapshotTaken _ -> {
                     transfer.snapshotTaken();
@@ -405,6 +429,16 @@ public final class EnsembleMember implements EnsembleConsensus {
         public void connectElection(long serverId) {
             updateStatus();
             runtime.votes().connect(serverId);
+        }
+
+        @Override
+        public void call(ServerLine entry, ElectionNotification notification) {
+            runtime.votes().call(entry, notification);
+        }
+
+        @Override
+        public String newNonce() {
+            return runtime.newNonce();
         }
 
         @Override
@@ -543,6 +577,15 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
 
         @Override
+        public void saveAdmission(AdmissionState state) {
+            bridge.store(() -> history.values().saveAdmission(state));
+            if (state.demandsProof() && !runtime.authenticatesPeers()) {
+                LOG.info(
+                        "The ensemble protects data, so the quorum port admits only servers that prove their membership");
+            }
+        }
+
+        @Override
         public void membersReported(List<MemberInfo> states, Membership membership) {
             List<MemberReport> reports = new ArrayList<>();
             for (MemberInfo state : states) {
@@ -584,10 +627,19 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
 
         @Override
+        public void learnerRefused(long serverId, long link, AdmissionRefusal refusal) {
+            refusalWarnings.values().removeIf(millis -> cycleMillis - millis >= REFUSAL_WARNING_INTERVAL_MILLIS);
+            if (refusalWarnings.size() < REFUSAL_WARNINGS_MAX
+                    && refusalWarnings.putIfAbsent(serverId + refusal.code(), cycleMillis) == null) {
+                LOG.warn("Server {} at {} waits without data: {}", serverId, peer(link), refusal.explanation());
+            }
+        }
+
+        @Override
         public void duplicateRefused(long serverId, long keptLink, long refusedLink) {
             long now = clock.monotonicMillis();
             if (now >= nextDuplicateWarningMillis) {
-                nextDuplicateWarningMillis = now + DUPLICATE_WARNING_INTERVAL_MILLIS;
+                nextDuplicateWarningMillis = now + REFUSAL_WARNING_INTERVAL_MILLIS;
                 LOG.warn(
                         "Two running servers have the id {}: keeping the one at {} and refusing the one at {}. Stop one of them, or correct its myid",
                         serverId,

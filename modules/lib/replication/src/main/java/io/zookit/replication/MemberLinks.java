@@ -3,6 +3,7 @@ package io.zookit.replication;
 import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ public interface MemberLinks {
 
         /** Opens a link to the server, or replaces a dead one. */
         void connect(long serverId);
+
+        /** See {@link io.zookit.zab.driver.ZabEffects#call}. */
+        void call(ServerLine entry, ElectionNotification notification);
     }
 
     /** Connects to a leader's quorum port. */

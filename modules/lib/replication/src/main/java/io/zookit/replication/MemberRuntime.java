@@ -44,6 +44,12 @@ public interface MemberRuntime {
     /** See {@link io.zookit.spi.consensus.Consensus#joinProblems}. */
     List<String> joinProblems();
 
+    /** Returns whether the connections admit only servers with a certificate or a SASL login. */
+    boolean authenticatesPeers();
+
+    /** Returns an unpredictable word. */
+    String newNonce();
+
     /** Stops the event loop and closes the connections. Idempotent. */
     void close();
 }

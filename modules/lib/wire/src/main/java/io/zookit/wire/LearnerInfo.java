@@ -38,6 +38,9 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
      */
     public static final int LEADER_ACKS = 1 << 27;
 
+    /** A flag in the protocol version: the learner responds to {@link QuorumMessage.Challenge}. */
+    public static final int PROVES_MEMBERSHIP = 1 << 26;
+
     private static final int ID_BYTES = 8;
     private static final int VERSION_BYTES = 12;
     private static final int COMPLETE_BYTES = 20;
@@ -81,6 +84,18 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
     /** Returns whether the learner has set {@link #LEADER_ACKS}. */
     public boolean acceptsLeaderAcks() {
         return (protocolVersion & LEADER_ACKS) != 0;
+    }
+
+    /** Returns whether the learner has set {@link #PROVES_MEMBERSHIP}. */
+    public boolean provesMembership() {
+        return (protocolVersion & PROVES_MEMBERSHIP) != 0;
+    }
+
+    /** Returns the identity in FOLLOWERINFO or OBSERVERINFO, or {@code null} for any other message. */
+    public static @Nullable LearnerInfo in(QuorumMessage message) {
+        return message instanceof QuorumMessage.FollowerInfo follower
+                ? follower.info()
+                : message instanceof QuorumMessage.ObserverInfo observer ? observer.info() : null;
     }
 
     void write(JuteWriter writer) {

@@ -110,6 +110,7 @@ public record MemberRecord(
                         MEMBERSHIP_SETTLED,
                         POSITION,
                         SESSION_SECRET,
+                        ADMISSION,
                         VOTER_LIMITS,
                         CLIENT_DEMAND -> "";
             };

@@ -107,6 +107,10 @@ public final class MemberRecordStore {
         return DurablePosition.parse(text(POSITION));
     }
 
+    public AdmissionState admission() {
+        return AdmissionState.parse(text(StoredValue.ADMISSION));
+    }
+
     /** Returns whether a member of an ensemble has used the data. */
     public boolean wasMember() {
         return !text(CURRENT_EPOCH).isEmpty() || committed() != null;
@@ -144,6 +148,12 @@ public final class MemberRecordStore {
             save(EPOCH_IDS, Long.toHexString(snapshotZxid) + " " + ids.text());
         } else if (!text(EPOCH_IDS).isEmpty()) {
             save(EPOCH_IDS, "");
+        }
+    }
+
+    public void saveAdmission(AdmissionState state) {
+        if (!state.text().equals(text(StoredValue.ADMISSION))) {
+            save(StoredValue.ADMISSION, state.text());
         }
     }
 

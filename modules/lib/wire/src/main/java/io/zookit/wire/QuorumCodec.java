@@ -6,6 +6,7 @@ import io.zookit.wire.QuorumMessage.ChannelRequest;
 import io.zookit.wire.QuorumMessage.ChannelResponse;
 import io.zookit.wire.QuorumMessage.TouchedSession;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -43,6 +44,11 @@ public final class QuorumCodec {
     private static final int MEMBER_STATES = 1006;
     private static final int LEADER_TRANSFER = 1007;
     private static final int RELAY_CHANNEL = 1008;
+    private static final int CHALLENGE = 1009;
+    private static final int PROOF = 1010;
+
+    /** The limit for the data of a PROOF, which any host may send. */
+    private static final int PROOF_BYTES_MAX = 1 << 17;
 
     private static final long NO_ZXID = -1;
     private static final int ZXID_OFFSET = 4;
@@ -187,8 +193,31 @@ public final class QuorumCodec {
             case RELAY_CHANNEL ->
                 new QuorumMessage.RelayChannel(
                         JuteReader.of(required(data, "RELAYCHANNEL")).readInt());
+            case CHALLENGE -> {
+                List<String> fields = readFields(data, "CHALLENGE");
+                yield new QuorumMessage.Challenge(
+                        fields.get(0), AdmissionState.parse(fields.get(1)), fields.get(2), zxid == 1);
+            }
+            case PROOF -> {
+                List<String> fields = readFields(data, "PROOF");
+                yield new QuorumMessage.Proof(fields.get(0), AdmissionState.parse(fields.get(1)), fields.get(2));
+            }
             default -> decodeChannelMessage(type, data);
         };
+    }
+
+    /** Reads the three texts of a CHALLENGE or a PROOF. Only the last may have line breaks. */
+    private static List<String> readFields(byte @Nullable [] data, String type) {
+        byte[] bytes = required(data, type);
+        String[] fields = new String(bytes, StandardCharsets.UTF_8).split("\n", 3);
+        if (fields.length < 3 || bytes.length > PROOF_BYTES_MAX) {
+            throw new WireFormatException("a " + type + " packet is malformed");
+        }
+        return List.of(fields);
+    }
+
+    private static byte[] fields(String first, AdmissionState state, String last) {
+        return String.join("\n", first, state.text(), last).getBytes(StandardCharsets.UTF_8);
     }
 
     private static byte[] required(byte @Nullable [] data, String type) {
@@ -314,6 +343,10 @@ public final class QuorumCodec {
                 writer.writeRaw(activate.txn(), 0, activate.txn().length);
                 writeNoIds(writer);
             }
+            case QuorumMessage.Challenge(String nonce, AdmissionState state, String refusal, boolean serving) ->
+                writePacket(writer, CHALLENGE, serving ? 1 : 0, fields(nonce, state, refusal));
+            case QuorumMessage.Proof(String words, AdmissionState state, String entries) ->
+                writePacket(writer, PROOF, NO_ZXID, fields(words, state, entries));
             case QuorumMessage.Unknown unknown ->
                 throw new IllegalArgumentException(
                         "a packet of the unknown type " + unknown.type() + " cannot be sent");

@@ -188,6 +188,24 @@ public sealed interface QuorumMessage {
      */
     record RelayChannel(int channel) implements QuorumMessage {}
 
+    /**
+     * Leader or observer master to learner, at any time after the first message. A Zookit extension, sent only to a learner that has set
+     * {@link LearnerInfo#PROVES_MEMBERSHIP}.
+     *
+     * @param nonce what the learner must sign, or an empty string if it has passed
+     * @param refusal the code of an {@link AdmissionRefusal}, or an empty string
+     * @param serving whether the sender serves clients
+     */
+    record Challenge(String nonce, AdmissionState state, String refusal, boolean serving) implements QuorumMessage {}
+
+    /**
+     * Learner to leader or observer master: the response to a {@link Challenge}.
+     *
+     * @param words signatures of the nonce, or the tokens that have reached the learner's election port, separated by spaces
+     * @param entries the learner's active membership
+     */
+    record Proof(String words, AdmissionState state, String entries) implements QuorumMessage {}
+
     /** A packet of a type that this version does not support. Both sides ignore it. */
     record Unknown(int type) implements QuorumMessage {}
 }

@@ -26,6 +26,9 @@ public enum StoredValue {
     /** The {@link DurablePosition}. */
     POSITION("durablePosition", NeededBy.NONE, CopiedBy.CONVERSION),
     SESSION_SECRET("sessionSecret", NeededBy.STANDALONE, CopiedBy.CONVERSION_AND_REBUILD),
+    /** The {@link AdmissionState}. A member that has lost it receives it again, before any data. */
+    ADMISSION("admission", NeededBy.NONE, CopiedBy.CONVERSION_AND_REBUILD),
+
     VOTER_LIMITS("voterLimits", NeededBy.NONE, CopiedBy.CONVERSION),
     CLIENT_DEMAND("clientDemand", NeededBy.NONE, CopiedBy.CONVERSION),
     /** The latest epoch promised to a leader. It is read last, so that it is never behind the other values of a running server. */
@@ -87,6 +90,7 @@ public enum StoredValue {
                     MEMBERSHIP_SETTLED,
                     POSITION,
                     SESSION_SECRET,
+                    ADMISSION,
                     VOTER_LIMITS,
                     CLIENT_DEMAND -> true;
         };

@@ -16,6 +16,7 @@ public enum WaitReason {
             "The edited server.N entries have no quorum of the previous voters, which may have later writes"),
     VOTERS_ABSTAIN("Too few of the running voters take part in the election"),
     CANNOT_JOIN("Enough voters respond, but this server can neither lead nor follow"),
+    NOT_ADMITTED("The ensemble protects data, and does not admit this server"),
     MISSING_DATA("Not voting in leader elections, because this server's data is missing or incomplete"),
     STORAGE_STALLED("Not voting in leader elections, because this server's storage does not complete writes"),
     CONFLICT_WITH_LEADER("Conflicting data in the ensemble, whose leader does not continue this server's log"),

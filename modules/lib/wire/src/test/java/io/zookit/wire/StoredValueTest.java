@@ -21,14 +21,14 @@ class StoredValueTest {
     void theKeysAreTheReleasedOnesAndTheAcceptedEpochIsReadLast() {
         assertEquals(
                 "currentEpoch committed unsynced forked branches epochIds membership membershipCopy membershipSettled durablePosition"
-                        + " sessionSecret voterLimits clientDemand acceptedEpoch",
+                        + " sessionSecret admission voterLimits clientDemand acceptedEpoch",
                 keys(value -> true));
     }
 
     @Test
-    void aConversionKeepsTheHistoryAndARebuildOnlyTheSecret() {
+    void aConversionKeepsTheHistoryAndARebuildOnlyTheSecretAndItsRule() {
         assertEquals("epochIds membershipSettled", keys(value -> !value.survivesConversion()));
-        assertEquals("sessionSecret", keys(StoredValue::survivesRebuild));
+        assertEquals("sessionSecret admission", keys(StoredValue::survivesRebuild));
     }
 
     @Test

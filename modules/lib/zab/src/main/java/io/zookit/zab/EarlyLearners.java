@@ -30,6 +30,10 @@ final class EarlyLearners {
         return true;
     }
 
+    boolean contains(long link) {
+        return links.containsKey(link);
+    }
+
     void remove(long link) {
         links.remove(link);
     }

@@ -3,6 +3,7 @@ package io.zookit.zab;
 import io.zookit.model.Check;
 import io.zookit.wire.JoinFailure;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.VotingState;
 import io.zookit.zab.driver.ZabEffects;
@@ -18,9 +19,11 @@ import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.AdmissionRule;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the current role, and makes every transition. No other class creates a role. */
@@ -34,6 +37,7 @@ final class Roles implements Transitions {
     private final MemberDirectory directory;
     private final RetryPolicy retries;
     private final EarlyLearners earlyLearners;
+    private final AdmissionRule admission;
     private final OutageScope outage;
     private ActiveRole role = new ActiveRole();
     private long lastLeaderLink;
@@ -50,7 +54,8 @@ final class Roles implements Transitions {
             Election election,
             MemberDirectory directory,
             RetryPolicy retries,
-            EarlyLearners earlyLearners) {
+            EarlyLearners earlyLearners,
+            AdmissionRule admission) {
         this.settings = settings;
         this.clock = clock;
         this.effects = effects;
@@ -60,6 +65,7 @@ final class Roles implements Transitions {
         this.directory = directory;
         this.retries = retries;
         this.earlyLearners = earlyLearners;
+        this.admission = admission;
         this.outage = new OutageScope(clock, storage, members);
     }
 
@@ -69,7 +75,9 @@ final class Roles implements Transitions {
 
     /** Returns whether the current election may make this server the leader soon. */
     boolean mayBeElected() {
-        return role.state() == PeerState.LOOKING && !retries.isYielding();
+        return role.state() == PeerState.LOOKING
+                && !retries.isYielding()
+                && !election.eligibility().isDamaged();
     }
 
     /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */
@@ -88,6 +96,36 @@ final class Roles implements Transitions {
 
     ActiveRole current() {
         return role;
+    }
+
+    /** Passes a message to the role, or keeps it for the next one. */
+    void received(long link, QuorumMessage message) {
+        if (!earlyLearners.buffer(link, message)) {
+            role.received(link, message);
+        }
+    }
+
+    /** Returns whether a link that a learner has opened is still open. */
+    boolean hasLearner(long link) {
+        return earlyLearners.contains(link)
+                || role.learners().map(learners -> learners.get(link)).isPresent();
+    }
+
+    /** Restarts the time limit of a learner's link. */
+    void keepLearner(long link) {
+        role.learners()
+                .ifPresent(learners -> Optional.ofNullable(learners.get(link)).ifPresent(learners::restartTimeout));
+    }
+
+    /** Forgets a link that a learner has opened. */
+    void removeLearner(long link, String reason) {
+        earlyLearners.remove(link);
+        role.learners().ifPresent(learners -> learners.remove(link, reason));
+    }
+
+    void dropLearner(long link, String reason) {
+        removeLearner(link, reason);
+        effects.closeLink(link, reason);
     }
 
     private void become(ActiveRole next) {
@@ -116,7 +154,7 @@ final class Roles implements Transitions {
             LeaderLink link =
                     new LeaderLink(clock, effects, storage.log(), this, leader, upstream, () -> --lastLeaderLink);
             become(new LearnerRole(
-                    settings, clock, effects, storage, members, election, directory, retries, this, link));
+                    settings, clock, effects, storage, members, election, directory, retries, this, link, admission));
         }
     }
 
@@ -193,6 +231,7 @@ final class Roles implements Transitions {
     public void setDataAside() {
         effects.electionStarted("this server is setting its data aside");
         storage.setAside();
+        effects.saveAdmission(admission.state());
         election.vote(Vote.NONE);
         look();
     }

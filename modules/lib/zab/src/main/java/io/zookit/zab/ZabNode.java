@@ -1,12 +1,14 @@
 package io.zookit.zab;
 
 import io.zookit.model.Check;
+import io.zookit.wire.AdmissionState;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.Unsynced;
 import io.zookit.wire.Wait;
+import io.zookit.wire.WaitReason;
 import io.zookit.zab.driver.LearnerCounts;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.Phase;
@@ -25,16 +27,19 @@ import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.tracker.AdmissionRule;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +74,10 @@ public final class ZabNode {
     private final EarlyLearners earlyLearners;
     private final Roles roles;
     private final VoteRouter votes;
+    private final AdmissionRule admission;
+    private final ListedServers listed;
+    private final LearnerGate gate;
+    private final VotedMembershipCheck votedMemberships;
     private final WaitDiagnosis diagnosis;
     private final ActiveRole inactive = new ActiveRole();
     private @Nullable MembershipStatus status;
@@ -96,11 +105,16 @@ public final class ZabNode {
         clock = new NodeClock(settings);
         storage = new LocalStorage(settings, clock, effects, disk, stored);
         members = new MembershipTracker(settings, effects, storage, membership, stored, this::statusChanged);
-        election = new Election(settings, clock, effects, storage, members, stored, this::role);
+        admission = new AdmissionRule(effects, storage.log(), this::applyAdmission);
+        election = new Election(settings, clock, effects, storage, members, stored, admission, this::role);
         directory = new MemberDirectory(settings, effects, members);
         earlyLearners = new EarlyLearners(effects);
         RetryPolicy retries = new RetryPolicy(settings, clock, seed);
-        roles = new Roles(settings, clock, effects, storage, members, election, directory, retries, earlyLearners);
+        roles = new Roles(
+                settings, clock, effects, storage, members, election, directory, retries, earlyLearners, admission);
+        listed = new ListedServers(clock, members);
+        gate = new LearnerGate(clock, effects, admission, members, listed, roles);
+        votedMemberships = new VotedMembershipCheck(clock, effects, storage.log(), admission, members, listed);
         votes = new VoteRouter(storage, members, election, roles);
         diagnosis = new WaitDiagnosis(clock, storage, members, election, retries);
     }
@@ -127,6 +141,7 @@ public final class ZabNode {
         storage.stalls().tick();
         if (isRunning()) {
             storage.floor().saveIfDue();
+            gate.tick();
             role().tick();
         }
     }
@@ -134,7 +149,9 @@ public final class ZabNode {
     /** Returns when {@link #tick} is next due if no other event occurs, or {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineMillis() {
         return isRunning()
-                ? Math.min(role().nextDeadlineMillis(), storage.floor().nextDeadlineMillis())
+                ? Math.min(
+                        Math.min(role().nextDeadlineMillis(), gate.nextDeadlineMillis()),
+                        storage.floor().nextDeadlineMillis())
                 : Long.MAX_VALUE;
     }
 
@@ -177,8 +194,61 @@ public final class ZabNode {
         if (isRunning() && serverId != members.self()) {
             ReceivedVote vote = ReceivedVote.decode(notification);
             diagnosis.voteReceived(serverId, vote);
-            votes.received(serverId, vote);
+            role().returnTokens(notification);
+            votedMemberships.check(serverId, vote).ifPresent(checked -> votes.received(serverId, checked));
         }
+    }
+
+    /** Delivers the response to {@link ZabEffects#call}. */
+    public void called(long serverId, ElectionNotification response) {
+        if (isRunning() && votedMemberships.confirms(serverId, ReceivedVote.decode(response))) {
+            voteReceived(serverId, response);
+        }
+    }
+
+    // ---- admission
+
+    /**
+     * Makes this node send and answer challenges. Call before {@link #start}.
+     *
+     * @param stored the state last saved by {@link ZabEffects#saveAdmission}
+     * @param peersAuthenticate whether TLS or SASL admits only members, and so replaces the challenges
+     */
+    public void supportAdmission(AdmissionState stored, boolean peersAuthenticate) {
+        admission.support(stored, peersAuthenticate);
+    }
+
+    /**
+     * Reports the replica's view of the {@link AdmissionRule}. It applies to every later proposal.
+     *
+     * @param enabled the value of {@code quorum.verifyMembers}
+     * @param signers each returns the HMAC of a message under one of this server's secrets
+     */
+    public void admissionChanged(boolean enabled, AdmissionState found, List<UnaryOperator<byte[]>> signers) {
+        admission.configure(enabled, found, signers);
+    }
+
+    private void applyAdmission() {
+        if (isRunning()) {
+            gate.ruleChanged();
+            role().admissionChanged();
+        }
+    }
+
+    /** Lists the {@code server.N} entries of an operator's request for a while, so that those servers can join before they are members. */
+    public void serversNamed(String entries) {
+        listed.name(entries);
+        gate.callSoon();
+    }
+
+    /** Returns whether this server admits only learners that prove their membership. */
+    public boolean verifiesMembers() {
+        return admission.applies();
+    }
+
+    /** Returns the connected servers that are refused, with the code of the reason, and those that are no members, with an empty string. */
+    public SortedMap<Long, String> outsiders() {
+        return gate.outsiders();
     }
 
     // ---- quorum links
@@ -206,14 +276,15 @@ public final class ZabNode {
 
     /** Reports that a link was closed or could not be established. Unknown links are ignored. */
     public void linkDown(long link) {
-        earlyLearners.remove(link);
-        runningRole().learners().ifPresent(learners -> learners.remove(link, "the connection was closed"));
+        roles.removeLearner(link, "the connection was closed");
         runningRole().leaderLinkDown(link);
     }
 
     /** Delivers a message. Messages from a link that the node has closed are ignored. */
     public void received(long link, QuorumMessage message) {
-        if (isRunning() && !earlyLearners.buffer(link, message)) {
+        if (isRunning() && link > 0) {
+            gate.received(link, message);
+        } else if (isRunning()) {
             role().received(link, message);
         }
     }
@@ -515,7 +586,11 @@ public final class ZabNode {
      * @param electionCause the argument of the last {@link ZabEffects#electionStarted}
      */
     public Optional<Wait> pollWait(String electionCause) {
-        return isRunning() ? diagnosis.poll(phase(), electionCause, roles.linkFailure()) : Optional.empty();
+        Optional<Wait> wait =
+                isRunning() ? diagnosis.poll(phase(), electionCause, roles.linkFailure()) : Optional.empty();
+        return wait.map(other -> role().refusal()
+                .map(refusal -> WaitReason.NOT_ADMITTED.with(refusal.explanation()))
+                .orElse(other));
     }
 
     /** Returns the counts of the followers and observers that are connected to this server. */

@@ -1,6 +1,7 @@
 package io.zookit.zab;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.AdmissionState;
 import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.EpochIds;
@@ -9,6 +10,7 @@ import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.ServerLine;
 import io.zookit.wire.Unsynced;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
@@ -19,8 +21,10 @@ import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.StoredState;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +33,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -68,6 +73,15 @@ final class Cluster {
         for (long id : membership.members().keySet()) {
             servers.put(id, new Server(id));
         }
+    }
+
+    /** Makes the servers that start from now on answer challenges, and give the secret to each that serves. */
+    void protectsData() {
+        servers.values().forEach(server -> server.proves = true);
+    }
+
+    static String hostOf(long id) {
+        return String.valueOf((char) ('a' + id - 1));
     }
 
     static Membership threeVoters() {
@@ -117,8 +131,27 @@ final class Cluster {
         int synced;
         final List<QuorumMessage> delivered = new ArrayList<>();
 
+        boolean proves;
+        String secret = "";
+        AdmissionState admission = AdmissionState.NONE;
+
+        /** The host at which calls reach this server. */
+        String host;
+
         Server(long id) {
             this.id = id;
+            host = hostOf(id);
+        }
+
+        void knowsSecret() {
+            secret = "secret";
+            admission = new AdmissionState(true, true);
+        }
+
+        private void reportSecret() {
+            UnaryOperator<byte[]> signer =
+                    message -> (secret + Arrays.hashCode(message)).getBytes(StandardCharsets.UTF_8);
+            node.admissionChanged(true, AdmissionState.NONE, secret.isEmpty() ? List.of() : List.of(signer));
         }
 
         void start() {
@@ -159,6 +192,10 @@ final class Cluster {
                     memberships,
                     null);
             node = new ZabNode(settings, lines, stored, random.nextLong(), this, this);
+            if (proves) {
+                node.supportAdmission(admission, false);
+                reportSecret();
+            }
             node.start(now);
             for (Server other : servers.values()) {
                 if (other != this && other.up) {
@@ -216,6 +253,25 @@ final class Cluster {
             if (to != null && to.up && reachable(this, to) && !silenced.contains(List.of(id, serverId))) {
                 to.later(() -> to.node.voteReceived(id, vote));
             }
+        }
+
+        @Override
+        public void call(ServerLine entry, ElectionNotification notification) {
+            servers.values().stream()
+                    .filter(to -> to.up
+                            && reachable(this, to)
+                            && to.host.equals(entry.electionAddress().host()))
+                    .forEach(to -> to.later(() -> to.node.voteReceived(Long.MAX_VALUE - 1, notification)));
+        }
+
+        @Override
+        public String newNonce() {
+            return "nonce" + nextLink++;
+        }
+
+        @Override
+        public void saveAdmission(AdmissionState state) {
+            stored(() -> admission = state);
         }
 
         @Override
@@ -425,6 +481,10 @@ final class Cluster {
                     .append('\n');
             served = role;
             servedEpoch = epoch;
+            if (proves && secret.isEmpty() && role != PeerState.LOOKING) {
+                secret = "secret";
+                later(this::reportSecret);
+            }
             if (role == PeerState.LEADING) {
                 String before = leaders.putIfAbsent(epoch, id + "/" + life);
                 check(before == null, "two leaders in epoch " + epoch + ": " + before + " and " + id);

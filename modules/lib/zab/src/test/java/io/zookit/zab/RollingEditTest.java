@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three voters get more server lines by a rolling restart, without {@code reconfigEnabled}. */
 class RollingEditTest {
     private Cluster cluster;
+    private boolean protectsData;
 
     /**
      * Omits the orders that ZooKeeper fails too. In those, the leader stops when two edited servers follow it, and they vote for a
@@ -52,6 +53,13 @@ class RollingEditTest {
         assertEquals(order.size(), cluster.served());
     }
 
+    @ParameterizedTest
+    @MethodSource("orders")
+    void anyThreeRunningServersCommitProtectedData(List<Long> order) {
+        protectsData = true;
+        anyThreeRunningServersCommit(order);
+    }
+
     @Test
     void anEmptyServerStaysOutOnceTheSupporterHasServedWithTheNewLines() {
         startThreeOf(5, 1);
@@ -76,6 +84,10 @@ class RollingEditTest {
                 .mapToObj(id -> "server." + id + "=" + (char) ('a' + id - 1) + ":1:2")
                 .collect(Collectors.joining("\n")));
         cluster = new Cluster(seed, edited, ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5));
+        if (protectsData) {
+            cluster.protectsData();
+            LongStream.rangeClosed(1, 3).forEach(id -> cluster.servers.get(id).knowsSecret());
+        }
         for (long id = 1; id <= 3; id++) {
             cluster.servers.get(id).lines = Cluster.threeVoters();
             cluster.servers.get(id).start();

@@ -358,7 +358,8 @@ final class Transcript implements ZabEffects, StorageEffects {
                             EpochIds.NONE,
                             new VotedMembership(membership, KnownMemberships.NONE),
                             null,
-                            0)
+                            0,
+                            "")
                     .encode();
         }
         if (tokens.length > 9 && tokens[9].equals("origin")) {
@@ -370,7 +371,8 @@ final class Transcript implements ZabEffects, StorageEffects {
                             EpochIds.NONE,
                             new VotedMembership(membership, KnownMemberships.NONE),
                             write,
-                            number(tokens[10]))
+                            number(tokens[10]),
+                            "")
                     .encode();
         }
         if (tokens.length > 9 && tokens[9].equals("has-run")) {

@@ -110,7 +110,14 @@ final class Server implements Transport {
                 Limits.none(),
                 RuntimeInfo.UNKNOWN);
         EnsembleOptions ensemble = new EnsembleOptions(
-                true, ELECTION_HOLD_MILLIS, EnsembleOptions.NEVER, SessionScope.GLOBAL, false, RING_SLOTS, Map.of());
+                true,
+                ELECTION_HOLD_MILLIS,
+                EnsembleOptions.NEVER,
+                SessionScope.GLOBAL,
+                false,
+                RING_SLOTS,
+                Map.of(),
+                true);
         return new NodeOptions(pipeline, ensemble, false, GatewayTrust.NONE);
     }
 

@@ -98,16 +98,11 @@ final class ElectionLink {
 
     /** Writes votes until the link is closed. */
     void write() {
-        JuteWriter writer = new JuteWriter(512);
         try {
             while (!closed) {
                 Optional<ElectionNotification> vote = newest.take();
                 if (!closed && vote.isPresent()) {
-                    writer.clear();
-                    int frame = writer.beginFrame();
-                    vote.get().write(writer);
-                    writer.endFrame(frame);
-                    stream.output().write(writer.toByteArray());
+                    write(vote.get());
                 }
             }
         } catch (IOException e) {
@@ -117,6 +112,15 @@ final class ElectionLink {
         } finally {
             close();
         }
+    }
+
+    /** Writes one vote on the calling thread. */
+    void write(ElectionNotification vote) throws IOException {
+        JuteWriter writer = new JuteWriter(512);
+        int frame = writer.beginFrame();
+        vote.write(writer);
+        writer.endFrame(frame);
+        stream.output().write(writer.toByteArray());
     }
 
     /** Closes the link, which ends both threads. Thread-safe. */

@@ -39,6 +39,9 @@ final class ElectionLinks implements MemberLinks.Votes {
     /** The maximum number of pending handshakes. It applies separately to incoming and outgoing connections. */
     private static final int HANDSHAKES_MAX = 64;
 
+    /** The ids of calls lie in this range below the highest one. A server keeps a connection from a higher id, and responds to a non-voter. */
+    private static final long CALLER_IDS = 1L << 32;
+
     private final EnsembleSettings settings;
     private final PeerAddresses peerAddresses;
     private final PeerSockets sockets;
@@ -57,6 +60,9 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     /** Servers whose host name could not be resolved at the last attempt. */
     private final Set<Long> unresolved = ConcurrentHashMap.newKeySet();
+
+    /** The entries to which a {@link #call} is open. */
+    private final Map<ServerLine, Dial> calls = new ConcurrentHashMap<>();
 
     private long nextAnonymousId = -1;
     private volatile boolean closed;
@@ -142,7 +148,52 @@ final class ElectionLinks implements MemberLinks.Votes {
         }
     }
 
+    @Override
+    public void call(ServerLine entry, ElectionNotification notification) {
+        List<Target> targets = entry.addresses().stream()
+                .map(address -> new Target(address.host(), address.electionPort()))
+                .toList();
+        String role = "election-call-" + entry.id();
+        Dial dial = new Dial(
+                sockets, peerAddresses.resolver(), threads, clock, role, targets, settings.connectTimeoutMillis());
+        try {
+            if (!closed && calls.putIfAbsent(entry, dial) == null) {
+                threads.start(role, () -> exchange(entry, dial, notification));
+            }
+        } catch (OutOfMemoryError noThread) {
+            LOG.warn("Cannot call the election port of server {}: {}", entry.id(), noThread.getMessage());
+            calls.remove(entry);
+        }
+    }
+
     // ---- handshake threads
+
+    /** Sends one notification, and passes on the first response. The link of the real server id stays as it is. */
+    private void exchange(ServerLine entry, Dial dial, ElectionNotification notification) {
+        try (Socket socket = dial.open()) {
+            try {
+                if (outgoingHandshakes.add(socket)) {
+                    PeerStream stream = authenticator.opened(socket, entry.id());
+                    long callerId = Long.MAX_VALUE - 1 - Math.floorMod(clock.monotonicNanos(), CALLER_IDS);
+                    stream.output().write(encode(new ElectionGreeting(0, callerId, List.of())));
+                    authenticator.authenticateSelf(stream, entry.id());
+                    stream.readTimeoutMillis(settings.connectTimeoutMillis());
+                    ElectionLink link = new ElectionLink(entry.id(), stream);
+                    link.write(notification);
+                    link.read(response -> {
+                        loop.submit(() -> member.node().called(entry.id(), response));
+                        link.close();
+                    });
+                }
+            } finally {
+                outgoingHandshakes.remove(socket);
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot call the election port of server {}: {}", entry.id(), e.getMessage());
+        } finally {
+            calls.remove(entry);
+        }
+    }
 
     private void dialAndGreet(long serverId, Dial dial) {
         Socket socket;
@@ -201,8 +252,12 @@ final class ElectionLinks implements MemberLinks.Votes {
             }
         }
         long version = addresses.size() > 1 ? ElectionGreeting.ADDRESSES : ElectionGreeting.ONE_ADDRESS;
+        return encode(new ElectionGreeting(settings.isShadow() ? 0 : version, settings.serverId(), addresses));
+    }
+
+    private static byte[] encode(ElectionGreeting greeting) {
         JuteWriter writer = new JuteWriter(128);
-        new ElectionGreeting(settings.isShadow() ? 0 : version, settings.serverId(), addresses).write(writer);
+        greeting.write(writer);
         return writer.toByteArray();
     }
 
@@ -351,6 +406,7 @@ final class ElectionLinks implements MemberLinks.Votes {
     void close() {
         closed = true;
         dialing.values().forEach(Dial::close);
+        calls.values().forEach(Dial::close);
         incomingHandshakes.close();
         outgoingHandshakes.close();
         links.values().forEach(ElectionLink::close);

@@ -15,6 +15,7 @@ import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,16 @@ final class SocketRuntime implements MemberRuntime, EventLoop.Handler {
         return authenticator.certificateProblem().stream().toList();
     }
 
+    @Override
+    public boolean authenticatesPeers() {
+        return authenticator.openness().isEmpty();
+    }
+
+    @Override
+    public String newNonce() {
+        return UUID.randomUUID().toString();
+    }
+
     private void listen(Consumer<String> failed) {
         listeners.listen("election", ServerLine.Address::electionPort, elections::accepted, failed);
         listeners.listen("quorum", ServerLine.Address::quorumPort, quorum::accepted, failed);
@@ -159,10 +170,10 @@ final class SocketRuntime implements MemberRuntime, EventLoop.Handler {
     /** Preloads the classes for the next election, now that this server is serving clients. */
     private void preloadClasses() {
         try {
-            threads.startLoose(
-                    "classes",
-                    () -> ClassPreloader.load(
-                            ZabNode.class, EnsembleMember.class, SocketRuntime.class, QuorumMessage.class));
+            threads.startLoose("classes", () -> {
+                ClassPreloader.load(ZabNode.class, EnsembleMember.class, SocketRuntime.class, QuorumMessage.class);
+                var _ = newNonce();
+            });
         } catch (OutOfMemoryError noThread) {
             LOG.debug("Cannot start the thread that preloads classes for failover", noThread);
         }

@@ -378,6 +378,11 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
     }
 
     @Override
+    public Optional<ConsensusEvent.AdmissionPolicy> initialAdmission() {
+        return Optional.empty();
+    }
+
+    @Override
     public boolean maySetDataAside() {
         return false;
     }

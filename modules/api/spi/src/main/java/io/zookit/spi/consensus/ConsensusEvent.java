@@ -1,5 +1,8 @@
 package io.zookit.spi.consensus;
 
+import java.util.List;
+import java.util.function.UnaryOperator;
+
 /** An event that a server passes to the consensus of its ensemble, through {@link EnsembleConsensus#handle}. */
 public sealed interface ConsensusEvent {
     /**
@@ -36,10 +39,26 @@ public sealed interface ConsensusEvent {
      */
     record SendResponse(long learner, ChannelMessage response) implements Message {}
 
+    // ---- from any member to its consensus
+
+    /**
+     * Decides whether other servers must prove their membership. It applies to every later proposal and message.
+     *
+     * @param enabled the value of {@code quorum.verifyMembers}
+     * @param started whether this server has found, as the leader, that every member can give a proof
+     * @param protectsData whether an anonymous client may not download a snapshot
+     * @param signers each returns the HMAC of a message under one of this server's secrets, on any thread
+     */
+    record AdmissionPolicy(boolean enabled, boolean started, boolean protectsData, List<UnaryOperator<byte[]>> signers)
+            implements Message {}
+
     // ---- from any thread
 
     /** Completes {@link ReplicaEvent.Reload} or {@link ReplicaEvent.Truncated}. */
     record StateReloaded() implements ConsensusEvent {}
+
+    /** An operator has named {@code server.N} entries, separated by commas or line breaks. Servers may prove their membership there. */
+    record ServersNamed(String entries) implements ConsensusEvent {}
 
     /** A snapshot is complete. Learners may be waiting for one. */
     record SnapshotTaken() implements ConsensusEvent {}

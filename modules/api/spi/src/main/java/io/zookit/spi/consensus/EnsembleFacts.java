@@ -1,5 +1,7 @@
 package io.zookit.spi.consensus;
 
+import java.util.Map;
+
 /**
  * The status of an ensemble as one of its servers sees it, for monitoring.
  *
@@ -12,6 +14,9 @@ package io.zookit.spi.consensus;
  * @param syncedObservers the number of synchronized observers
  * @param pendingSyncs the number of client sync requests that await a response
  * @param upstream the server from which this one receives transactions: the leader, or for an observer possibly a follower
+ * @param verifiesMembers whether this server admits only learners that prove their membership
+ * @param outsiders by server id, the learners of this server that wait without data, with the code of an {@code AdmissionRefusal}, and those
+ *     that have joined without being members, with an empty string
  */
 public record EnsembleFacts(
         int voters,
@@ -21,4 +26,6 @@ public record EnsembleFacts(
         int syncedNonVotingFollowers,
         int syncedObservers,
         int pendingSyncs,
-        long upstream) {}
+        long upstream,
+        boolean verifiesMembers,
+        Map<Long, String> outsiders) {}

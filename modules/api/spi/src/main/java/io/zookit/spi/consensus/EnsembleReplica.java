@@ -92,6 +92,9 @@ public interface EnsembleReplica extends Replica {
      */
     Map<String, String> initialAttributes();
 
+    /** Returns the policy that applies until the replica sends another, or empty if it has no secret to share. Call this before any connection. */
+    Optional<ConsensusEvent.AdmissionPolicy> initialAdmission();
+
     /** Returns whether the configuration and the free space allow {@link #setDataAside} now. */
     boolean maySetDataAside();
 

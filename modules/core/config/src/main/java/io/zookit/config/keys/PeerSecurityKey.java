@@ -11,6 +11,10 @@ import io.zookit.config.keys.DeclaredKey.FlagKey;
 public final class PeerSecurityKey {
     static final KeyGroup KEYS = new KeyGroup("Security between servers");
 
+    public static final FlagKey QUORUM_VERIFY_MEMBERS = KEYS.flag(
+            file("quorum.verifyMembers", SWITCH, true, KeyProperty.OWN, KeyProperty.RELOADABLE),
+            "If the ensemble protects data, admits only servers that know its secret or are reachable at a listed address.");
+
     public static final FlagKey SSL_QUORUM =
             KEYS.flag(file("sslQuorum", SWITCH, false).ofPlugin(), "Uses TLS on the election and quorum ports.");
     public static final FlagKey PORT_UNIFICATION = KEYS.flag(

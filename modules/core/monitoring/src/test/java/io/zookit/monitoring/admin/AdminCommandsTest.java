@@ -146,7 +146,7 @@ class AdminCommandsTest {
         facts.membership = MEMBERS;
         facts.mode = "leader";
         facts.proposalSizes = new ProposalSizes(48, 36, 1_048);
-        ensemble = new EnsembleFacts(1, 1, 1, 0, 0, 1, 0, 1);
+        ensemble = new EnsembleFacts(1, 1, 1, 0, 0, 1, 0, 1, false, Map.of());
         assertEquals(
                 "{is_leader=true, leader_id=1, leader_ip=[::1]|10.0.0.1}",
                 facts("leader").toString());

@@ -144,7 +144,7 @@ class FourLetterCommandsTest {
         facts.membership = "server.1=127.0.0.1:2888:3888:participant\nversion=0";
         assertEquals(
                 "clientPort=2181\nmembership: \nserver.1=127.0.0.1:2888:3888:participant\nversion=0", respond("conf"));
-        ensemble = new EnsembleFacts(3, 2, 2, 2, 0, 0, 0, 2);
+        ensemble = new EnsembleFacts(3, 2, 2, 2, 0, 0, 0, 2, false, Map.of());
         assertEquals(
                 "zk_version\t3.9.5-test\nzk_server_state\tleader\nzk_peer_state\tleading - broadcast\n",
                 respond("mntr"));

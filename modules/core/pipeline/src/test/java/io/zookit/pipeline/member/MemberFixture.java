@@ -142,7 +142,7 @@ public final class MemberFixture {
                 },
                 AuditLog.to((failed, line) -> audited.add(line), "server"));
         EnsembleOptions ensemble =
-                new EnsembleOptions(true, 1_000, EnsembleOptions.NEVER, scope, true, LOG_SLOTS, Map.of());
+                new EnsembleOptions(true, 1_000, EnsembleOptions.NEVER, scope, true, LOG_SLOTS, Map.of(), true);
         core = new NodeInternals(parts, OPTIONS, ensemble);
         member = core.member;
 

@@ -1,10 +1,13 @@
 package io.zookit.zab.driver;
 
+import io.zookit.wire.AdmissionRefusal;
+import io.zookit.wire.AdmissionState;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
 
@@ -33,6 +36,19 @@ public interface ZabEffects {
      * on success. Called repeatedly until then.
      */
     void connectElection(long serverId);
+
+    /**
+     * Opens a further connection to the election port in an entry, and to no other address, and sends one notification.
+     * {@code ZabNode.called} follows if a response arrives. The driver may skip the call while an earlier one to that entry is open.
+     */
+    default void call(ServerLine entry, ElectionNotification notification) {
+        throw new IllegalStateException("this driver cannot call a server");
+    }
+
+    /** Returns an unpredictable word. Called only after {@code ZabNode.supportAdmission}, like {@link #call}. */
+    default String newNonce() {
+        throw new IllegalStateException("this driver has no source of nonces");
+    }
 
     // ---- quorum links, identified by ids that are never reused
 
@@ -156,6 +172,9 @@ public interface ZabEffects {
     /** Durably saves the memberships for {@code StoredState.memberships}, before any later storage effect. */
     default void saveMemberships(KnownMemberships known, Membership active) {}
 
+    /** Durably saves the state for {@code ZabNode.supportAdmission}, before any later storage effect. */
+    default void saveAdmission(AdmissionState state) {}
+
     /** Reports that the node has stopped permanently and ignores all further events. The process should exit. */
     void stopped(String reason);
 
@@ -202,6 +221,9 @@ public interface ZabEffects {
 
     /** Reports on the leader that a serving follower or observer has been disconnected. */
     default void learnerLeft(long serverId, boolean observer, String reason) {}
+
+    /** Reports that a connected server waits without data, or waits for another reason than before. */
+    default void learnerRefused(long serverId, long link, AdmissionRefusal refusal) {}
 
     /** Reports that a new link is about to be closed, because the learner with the same server id still responds. */
     default void duplicateRefused(long serverId, long keptLink, long refusedLink) {}

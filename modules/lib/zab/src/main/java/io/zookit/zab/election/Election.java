@@ -15,6 +15,7 @@ import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.tracker.AdmissionRule;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
 import io.zookit.zab.vote.ReceivedVote;
@@ -49,6 +50,7 @@ public final class Election {
     private final LocalStorage storage;
     private final MembershipTracker members;
     private final Supplier<ActiveRole> role;
+    private final AdmissionRule admission;
     private final PeerHistories peers;
     private final Eligibility eligibility;
     private final ForkDetector forks;
@@ -82,6 +84,7 @@ public final class Election {
             LocalStorage storage,
             MembershipTracker members,
             StoredState stored,
+            AdmissionRule admission,
             Supplier<ActiveRole> role) {
         this.settings = settings;
         this.clock = clock;
@@ -89,6 +92,7 @@ public final class Election {
         this.storage = storage;
         this.members = members;
         this.role = role;
+        this.admission = admission;
         this.peers = new PeerHistories(storage, members);
         this.eligibility = new Eligibility(clock, effects, storage, members, peers, stored);
         this.forks = new ForkDetector(storage, peers);
@@ -367,7 +371,8 @@ public final class Election {
         CommitFloor floor = storage.floor();
         FirstWrite firstWrite =
                 floor.zxid() == 0 ? null : FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
-        return new VoteText(
-                flags, storage.fork().branches(), storage.log().epochIds(), membership, firstWrite, floor.origin());
+        VoteText text = new VoteText(
+                flags, storage.fork().branches(), storage.log().epochIds(), membership, firstWrite, floor.origin(), "");
+        return members.reconfigEnabled() ? text.with(membership, admission.sign(text.signedPart())) : text;
     }
 }

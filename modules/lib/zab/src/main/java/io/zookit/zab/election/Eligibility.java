@@ -195,6 +195,15 @@ public final class Eligibility {
         return startsAbstaining;
     }
 
+    /** Makes a server that lacks data abstain, because it has found a serving ensemble that does not admit it yet. */
+    public void waitsWithoutData(long upstream) {
+        abstains |= lacksData;
+        if (lacksData && !dataLossReported) {
+            dataLossReported = true;
+            effects.abstains(upstream);
+        }
+    }
+
     /**
      * Returns whether this server, although it has lost its data, may help to elect a server that has data. See
      * {@link Looking#helpIfAllResponded}.

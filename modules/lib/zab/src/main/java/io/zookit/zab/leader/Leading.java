@@ -182,9 +182,7 @@ public final class Leading extends ActiveRole {
 
     /** Passes the first message to the discovery, unless it must wait for an earlier link of the same server. */
     private void firstMessage(Learner learner, QuorumMessage message) {
-        LearnerInfo info = message instanceof QuorumMessage.FollowerInfo follower
-                ? follower.info()
-                : message instanceof QuorumMessage.ObserverInfo observer ? observer.info() : null;
+        LearnerInfo info = LearnerInfo.in(message);
         int timeoutMillis = monitor.timeoutMillis() == 0 ? clock.tickMillis() : monitor.timeoutMillis();
         if (info == null
                 || !replacement.defers(

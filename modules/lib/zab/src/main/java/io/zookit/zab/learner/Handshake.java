@@ -109,13 +109,14 @@ final class Handshake {
     }
 
     /** Sends the first message. */
-    void connected(boolean observer, boolean acceptsLeaderAcks) {
+    void connected(boolean observer, boolean acceptsLeaderAcks, boolean provesMembership) {
         step = Step.DISCOVERY;
         int version = LearnerInfo.PROTOCOL_VERSION
                 | LearnerInfo.SESSION_FENCING
                 | LearnerInfo.BLOCK_TRANSFER
                 | (directory.supervises() ? LearnerInfo.SUPERVISION : 0)
-                | (acceptsLeaderAcks ? LearnerInfo.LEADER_ACKS : 0);
+                | (acceptsLeaderAcks ? LearnerInfo.LEADER_ACKS : 0)
+                | (provesMembership ? LearnerInfo.PROVES_MEMBERSHIP : 0);
         LearnerInfo info =
                 new LearnerInfo(members.self(), version, members.active().version());
         long accepted = storage.epochs().accepted();

@@ -2,6 +2,8 @@ package io.zookit.zab.learner;
 
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
+import io.zookit.wire.AdmissionRefusal;
+import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -15,6 +17,7 @@ import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.AdmissionRule;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
@@ -52,6 +55,8 @@ public final class LearnerRole extends ActiveRole {
     private final PendingMembership pending;
     private final ReceivedHistory history;
     private final Handshake handshake;
+    private final MembershipProof proof;
+    private final AdmissionRule admission;
     private final Acknowledgements acks;
 
     /**
@@ -87,7 +92,8 @@ public final class LearnerRole extends ActiveRole {
             MemberDirectory directory,
             RetryPolicy retries,
             Transitions transitions,
-            LeaderLink link) {
+            LeaderLink link,
+            AdmissionRule admission) {
         this.effects = effects;
         this.storage = storage;
         this.members = members;
@@ -102,6 +108,8 @@ public final class LearnerRole extends ActiveRole {
         pending = new PendingMembership(storage.log(), members);
         history = new ReceivedHistory(effects, storage, link, pending);
         handshake = new Handshake(storage, members, election, directory, transitions, link, monitor, pending, history);
+        this.admission = admission;
+        proof = new MembershipProof(admission, members, election.eligibility(), link);
         acks = new Acknowledgements(storage.log(), link);
         master = !observer && settings.observerMasters()
                 ? new ObserverMaster(settings, clock, effects, storage.log(), members, election.peers(), link)
@@ -230,7 +238,7 @@ public final class LearnerRole extends ActiveRole {
     public void leaderLinkUp(long id) {
         if (link.is(id) && !link.isUp()) {
             link.up();
-            handshake.connected(observer, acceptsLeaderAcks());
+            handshake.connected(observer, acceptsLeaderAcks(), admission.isSupported());
         }
     }
 
@@ -253,7 +261,9 @@ public final class LearnerRole extends ActiveRole {
             if (master != null && master.relayResponse(message)) {
                 return;
             }
-            if (!storage.log().isBusy()) {
+            if (message instanceof QuorumMessage.Challenge challenge) {
+                proof.challenged(challenge);
+            } else if (!storage.log().isBusy()) {
                 handle(message);
             } else if (buffered.size() < BUFFERED_MESSAGES_MAX) {
                 buffered.add(message);
@@ -426,6 +436,23 @@ public final class LearnerRole extends ActiveRole {
         applyCommits();
         serveIfDurable();
         acks.sendDurable();
+    }
+
+    // ---- admission
+
+    @Override
+    public void admissionChanged() {
+        proof.sign();
+    }
+
+    @Override
+    public void returnTokens(ElectionNotification notification) {
+        proof.returnTokens(notification);
+    }
+
+    @Override
+    public Optional<AdmissionRefusal> refusal() {
+        return proof.refusal();
     }
 
     // ---- reconfiguration

@@ -91,7 +91,7 @@ public record MembershipChange(
                     ErrorCode.NEW_CONFIG_NO_QUORUM,
                     "of the voters " + next.voters() + " only "
                             + intersection(next.voters(), status.synced())
-                            + " are connected and synchronized; start the others first");
+                            + " are connected and synchronized; start the others first. If they were waiting to be admitted, repeat the request");
         }
         return new Outcome.Proposable(next);
     }

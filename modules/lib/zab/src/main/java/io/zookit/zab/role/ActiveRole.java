@@ -1,5 +1,7 @@
 package io.zookit.zab.role;
 
+import io.zookit.wire.AdmissionRefusal;
+import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.Phase;
@@ -128,6 +130,17 @@ public class ActiveRole {
 
     /** Called when this server's attributes have changed. */
     public void attributesChanged() {}
+
+    /** Called when the secrets or the state of the {@code AdmissionRule} have changed. */
+    public void admissionChanged() {}
+
+    /** Handles a notification that may be an {@code AddressChallenge}. */
+    public void returnTokens(ElectionNotification notification) {}
+
+    /** Returns why this learner has to wait without data. */
+    public Optional<AdmissionRefusal> refusal() {
+        return Optional.empty();
+    }
 
     /** Returns whether this server's leader has been silent for the heartbeat timeout. */
     public boolean suspectsLeader() {

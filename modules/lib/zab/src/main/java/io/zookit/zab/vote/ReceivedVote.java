@@ -18,6 +18,10 @@ public record ReceivedVote(
                 VoteText.decode(vote.config()));
     }
 
+    public ReceivedVote withoutMembership() {
+        return new ReceivedVote(state, leader, zxid, round, peerEpoch, version, text.with(null, ""));
+    }
+
     public boolean has(VoteFlag flag) {
         return text.flags().contains(flag);
     }

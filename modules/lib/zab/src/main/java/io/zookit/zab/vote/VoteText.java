@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param membership {@code null} if it is absent or malformed
  * @param firstWrite {@code null} unless the sender reports committed data, which Apache ZooKeeper never does
  * @param origin the {@link HistoryOrigin} of that data
+ * @param signatures those of the {@link #signedPart} under the sender's secrets, or an empty string
  */
 public record VoteText(
         Set<VoteFlag> flags,
@@ -29,9 +30,11 @@ public record VoteText(
         EpochIds epochIds,
         @Nullable VotedMembership membership,
         @Nullable FirstWrite firstWrite,
-        long origin) {
+        long origin,
+        String signatures) {
     private static final String BRANCHES = "#branches=";
     private static final String EPOCH_IDS = "#epochIds=";
+    private static final String SIGNED = "#signed=";
     private static final String FIRST_WRITE = "\n#firstWrite=";
     private static final String COMMITTED = " committed";
     private static final String ORIGIN = "\n#origin=";
@@ -51,6 +54,9 @@ public record VoteText(
         if (!epochIds.isEmpty()) {
             text.append(EPOCH_IDS).append(epochIds.text()).append('\n');
         }
+        if (!signatures.isEmpty()) {
+            text.append(SIGNED).append(signatures).append('\n');
+        }
         if (membership != null) {
             text.append(membership.known().voteComments())
                     .append(membership.active().text());
@@ -61,6 +67,19 @@ public record VoteText(
             text.append(ORIGIN).append(Long.toHexString(origin));
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the memberships, and the history to which they belong. */
+    public String signedPart() {
+        return "memberships of the origin " + (firstWrite == null ? HistoryOrigin.UNKNOWN : origin) + "\n"
+                + (membership == null
+                        ? ""
+                        : membership.known().voteComments()
+                                + membership.active().text());
+    }
+
+    public VoteText with(@Nullable VotedMembership other, String otherSignatures) {
+        return new VoteText(flags, branches, epochIds, other, firstWrite, origin, otherSignatures);
     }
 
     /** Decodes a {@code config} field. A malformed part counts as unknown. */
@@ -75,11 +94,12 @@ public record VoteText(
                 EpochIds.parse(comment(text, EPOCH_IDS)),
                 parseMembership(text),
                 originLine < 0 ? null : parseFirstWrite(text),
-                originLine < 0 ? HistoryOrigin.UNKNOWN : parseOrigin(text.substring(originLine + ORIGIN.length())));
+                originLine < 0 ? HistoryOrigin.UNKNOWN : parseOrigin(text.substring(originLine + ORIGIN.length())),
+                comment(text, SIGNED));
     }
 
     /** Returns the rest of the line that has a prefix, or an empty string. */
-    private static String comment(String text, String prefix) {
+    static String comment(String text, String prefix) {
         int start = text.indexOf(prefix);
         int end = text.indexOf('\n', start);
         return start < 0 || end < 0 ? "" : text.substring(start + prefix.length(), end);

@@ -13,7 +13,6 @@ import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.wire.WireFormatException;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +38,7 @@ public final class SecretDistribution {
     private final StoredSecret stored;
     private final SecretLeader leader;
     private final PasswordRollback rollback;
+    private final MemberVerification verification;
     private List<String> seenMembers = List.of();
     private boolean founder;
     private boolean undecided;
@@ -52,14 +52,16 @@ public final class SecretDistribution {
             ConfigNodeUpdater membership,
             EnsemblePasswords passwords,
             StoredSecret stored,
-            PasswordRollback rollback) {
+            PasswordRollback rollback,
+            MemberVerification verification) {
         this.server = server;
         this.serverId = serverId;
         this.channel = channel;
         this.passwords = passwords;
         this.stored = stored;
         this.rollback = rollback;
-        leader = new SecretLeader(server, channel, attributes, membership, passwords.coordinator());
+        this.verification = verification;
+        leader = new SecretLeader(server, channel, attributes, membership, passwords.coordinator(), verification);
         founder = passwords.use() == SecretUse.GENERATED;
         attributes.put(SecretMessages.USE_ATTRIBUTE, passwords.use().name());
         attributes.onReports(this::onReports);
@@ -67,6 +69,7 @@ public final class SecretDistribution {
 
     /** Sends the first report to a new leader. */
     public void roleStarted() {
+        verification.roleStarted();
         leader.roleStarted();
         rollback.roleStarted();
         passwords.roleStarted();
@@ -80,6 +83,18 @@ public final class SecretDistribution {
         // Also without a change, because a repair may have replaced the storage.
         store(before);
         report(true);
+    }
+
+    /** Applies {@code quorum.verifyMembers}. */
+    public void verifyMembers(boolean enabled) {
+        if (enabled != verification.isEnabled()) {
+            verification.enable(enabled);
+            report(false);
+        }
+    }
+
+    public MemberVerification verification() {
+        return verification;
     }
 
     private void onReports(List<MemberReport> reports) {
@@ -97,8 +112,10 @@ public final class SecretDistribution {
 
     private void report(boolean joined) {
         if (server.role().serves() && channel.leaderAccepts(SecretMessages.TYPE)) {
-            Report report =
-                    new Report(serverId, passwords.use(), joined, founder, passwords.secret(), stored.isDurable());
+            boolean verifies =
+                    verification.isEnabled() && (founder || !passwords.signers().isEmpty());
+            Report report = new Report(
+                    serverId, passwords.use(), joined, founder, passwords.secret(), stored.isDurable(), verifies);
             channel.request(SecretMessages.request(report), this::onResponse);
         }
         updateHold();
@@ -111,8 +128,13 @@ public final class SecretDistribution {
         } catch (WireFormatException malformed) {
             LOG.warn("Ignoring a malformed decision about the session secret: {}", malformed.getMessage());
         }
-        if (!Objects.equals(before, passwords.secret())) {
+        EnsembleSecret after = passwords.secret();
+        if (after != null && !after.equals(before)) {
             store(before);
+            if (before == null || !before.key().equals(after.key())) {
+                verification.publish();
+                report(false);
+            }
         }
         updateHold();
     }

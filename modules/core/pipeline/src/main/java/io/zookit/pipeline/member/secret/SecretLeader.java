@@ -31,6 +31,7 @@ final class SecretLeader {
     private final MemberAttributes attributes;
     private final ConfigNodeUpdater membership;
     private final SecretCoordinator coordinator;
+    private final MemberVerification verification;
     private long seenMemberships;
     private long round;
     private @Nullable Decision announced;
@@ -40,11 +41,13 @@ final class SecretLeader {
             MemberChannel channel,
             MemberAttributes attributes,
             ConfigNodeUpdater membership,
-            SecretCoordinator coordinator) {
+            SecretCoordinator coordinator,
+            MemberVerification verification) {
         this.server = server;
         this.attributes = attributes;
         this.membership = membership;
         this.coordinator = coordinator;
+        this.verification = verification;
         channel.serve(SecretMessages.TYPE, this::serve);
         attributes.onReports(reports -> {
             if (server.role().leads()) {
@@ -89,8 +92,12 @@ final class SecretLeader {
     }
 
     private Decision decide() {
+        Members members = members();
         Decision decision =
-                coordinator.decide(members(), this::isTagInUse, server.clock().monotonicMillis());
+                coordinator.decide(members, this::isTagInUse, server.clock().monotonicMillis());
+        if (coordinator.mayVerifyMembers(members, server.state().tree().lastZxid() == 0)) {
+            verification.start();
+        }
         if (!decision.equals(announced)) {
             announced = decision;
             // The epoch keeps the value from repeating after a restart.

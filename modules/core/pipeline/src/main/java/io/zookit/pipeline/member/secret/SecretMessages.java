@@ -32,6 +32,7 @@ final class SecretMessages {
         writer.writeBoolean(report.founder());
         write(report.secret(), writer);
         writer.writeBoolean(report.stored());
+        writer.writeBoolean(report.verifies());
         return new ChannelMessage(TYPE, writer.toByteArray());
     }
 
@@ -43,7 +44,9 @@ final class SecretMessages {
                 reader.readBoolean(),
                 reader.readBoolean(),
                 readSecret(reader),
-                reader.readBoolean());
+                reader.readBoolean(),
+                // The report of 2.0.0 ends here.
+                reader.remaining() > 0 && reader.readBoolean());
     }
 
     static ChannelMessage response(Decision decision) {

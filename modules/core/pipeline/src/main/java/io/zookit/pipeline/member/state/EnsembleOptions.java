@@ -15,6 +15,7 @@ import java.util.Map;
  * @param logSlotsMin the minimum size of the log ring; a power of two. One sync covers at most the transactions in
  *     the ring, so a member with a slow disk needs many more slots than credits to keep up with a faster quorum
  * @param sharedSettings the values that the other members must have too, by key
+ * @param verifiesMembers whether servers must prove their membership if the ensemble protects data
  */
 public record EnsembleOptions(
         boolean leaderServes,
@@ -23,7 +24,8 @@ public record EnsembleOptions(
         SessionScope sessionScope,
         boolean observerMasters,
         int logSlotsMin,
-        Map<String, List<String>> sharedSettings) {
+        Map<String, List<String>> sharedSettings,
+        boolean verifiesMembers) {
     /** The size of a log ring that is large enough for slow disks. */
     public static final int DEFAULT_LOG_SLOTS = 1 << 15;
 
@@ -32,5 +34,5 @@ public record EnsembleOptions(
 
     /** The defaults, but with a log ring that only covers the credits. */
     public static final EnsembleOptions DEFAULT =
-            new EnsembleOptions(true, 1_000, NEVER, SessionScope.GLOBAL, true, 1, Map.of());
+            new EnsembleOptions(true, 1_000, NEVER, SessionScope.GLOBAL, true, 1, Map.of(), true);
 }

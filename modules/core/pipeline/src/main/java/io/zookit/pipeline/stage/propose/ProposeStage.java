@@ -18,6 +18,7 @@ import io.zookit.spi.consensus.Consensus;
 import io.zookit.tree.PendingTree;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public final class ProposeStage {
     private final Statistics statistics;
     private final JuteWriter record = new JuteWriter(RECORD_BYTES, SHARED_BYTES_MIN);
 
+    private Consumer<Txn> listener = _ -> {};
+
     /**
      * Creates the stage.
      *
@@ -62,6 +65,11 @@ public final class ProposeStage {
         this.proposals = proposals;
         this.digest = digest;
         this.records = records;
+    }
+
+    /** Sets the listener that sees each transaction before the consensus does. Call before the first proposal. */
+    public void beforeEachProposal(Consumer<Txn> observer) {
+        listener = observer;
     }
 
     /** Returns the header for the next transaction. Its zxid is not consumed until the transaction is proposed. */
@@ -93,6 +101,7 @@ public final class ProposeStage {
      */
     public void propose(TxnHeader header, Txn txn, @Nullable ClientConnection connection, @Nullable Request request) {
         Check.state(role.leads(), "only a leader proposes transactions");
+        listener.accept(txn);
         PendingTree pending = state.pending();
         pending.add(header, txn);
 

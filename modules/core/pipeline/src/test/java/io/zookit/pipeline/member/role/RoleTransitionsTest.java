@@ -365,7 +365,8 @@ class RoleTransitionsTest {
                         EnsembleOptions.DEFAULT.sessionScope(),
                         true,
                         1,
-                        Map.of()));
+                        Map.of(),
+                        true));
         outageRetention.startWait(fixture.clock.monotonicMillis());
         outageRetention.outageShared(true);
         return outageRetention;
