@@ -202,7 +202,7 @@ final class AvailabilityScenario {
         complete(clients, AvailabilityProbe::write, DELAYED_MICROS_MAX);
         if (!world.deployment.readOnlyMode()) {
             last.crash(CrashMode.KEEPS_ALL);
-            runFor(1_000L * world.deployment.ensembleOptions().leaderWaitMillis() + SYNC_LIMIT_MICROS);
+            runFor(1_000L * world.deployment.ensembleOptions(world.options).leaderWaitMillis() + SYNC_LIMIT_MICROS);
             requireConnections(clients);
             last.start();
             int writesBefore = clients.get(0).completedWrites();

@@ -62,7 +62,7 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
         return sessionScope != SessionScope.GLOBAL;
     }
 
-    EnsembleOptions ensembleOptions() {
+    EnsembleOptions ensembleOptions(SimulationOptions options) {
         return new EnsembleOptions(
                 true,
                 readOnlyMode ? READ_ONLY_AFTER_MILLIS * 3 / 4 : EnsembleOptions.DEFAULT.leaderWaitMillis(),
@@ -70,6 +70,7 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
                 sessionScope,
                 true,
                 1,
-                Map.of());
+                Map.of(),
+                AdmissionScenario.verifiesMembers(options));
     }
 }

@@ -6,10 +6,12 @@ import io.zookit.simulator.world.RandomStream;
 import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.ServerLine;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ final class ElectionLinks implements MemberLinks.Votes {
     private final RandomStream random;
     private final Map<Long, Link> links = new TreeMap<>();
     private final Set<Long> dialing = new HashSet<>();
+    private long lastCallerId = Long.MAX_VALUE;
 
     ElectionLinks(World world, SimulatedServer server, ServerProcess process, RandomStream random) {
         this.world = world;
@@ -105,6 +108,44 @@ final class ElectionLinks implements MemberLinks.Votes {
         world.agenda.in(delay, () -> reach(peer));
     }
 
+    /** The simulated network finds a server by its id, and the stranger by its host. */
+    @Override
+    public void call(ServerLine entry, ElectionNotification notification) {
+        if (entry.electionAddress().host().equals(Stranger.HOST)) {
+            world.agenda.in(1, () -> world.admission.stranger().called(notification));
+            return;
+        }
+        SimulatedServer other = world.server(entry.id());
+        world.agenda.in(world.network.latencyMicros(server.machine(), other.machine()), () -> {
+            ServerProcess there = other.process();
+            if (there != null && !process.isDead() && !random.percent(REFUSED_PERCENT)) {
+                exchange(other, there, notification);
+            }
+        });
+    }
+
+    private void exchange(SimulatedServer other, ServerProcess there, ElectionNotification notification) {
+        world.trace(
+                server.id(), notification.config() == null ? "confirms a membership" : "sends a token", other.id(), 0);
+        SimulatedConnection<ElectionNotification> connection = world.network.connect(server.machine(), other.machine());
+        Link far = there.election().new Link(--there.election().lastCallerId, connection, false);
+        connection.setAcceptorEndpoint(far);
+        connection.setDialerEndpoint(new Endpoint<>() {
+            @Override
+            public void received(ElectionNotification response) {
+                connection.close(true);
+                process.enter(() -> process.node().called(other.id(), response));
+            }
+
+            @Override
+            public void closed() {
+                // The node calls again if it still needs a response.
+            }
+        });
+        there.enter(() -> there.election().adopt(far));
+        connection.send(true, notification);
+    }
+
     private void reach(long peer) {
         if (process.isDead()) {
             return;
@@ -162,11 +203,15 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     /** Returns whether a link has broken without this server noticing, which it does only when it next votes. */
     boolean hasBrokenLink() {
-        return links.values().stream().anyMatch(link -> link.connection.isBroken());
+        return serverLinks().anyMatch(link -> link.connection.isBroken());
     }
 
     int count() {
-        return links.size();
+        return (int) serverLinks().count();
+    }
+
+    private Stream<Link> serverLinks() {
+        return links.values().stream().filter(link -> link.peer <= world.options.servers());
     }
 
     void die(boolean powerIsLost) {

@@ -69,7 +69,7 @@ final class Failovers {
         return areAllSupervised(world.options);
     }
 
-    private static boolean areAllSupervised(SimulationOptions options) {
+    static boolean areAllSupervised(SimulationOptions options) {
         return LongStream.rangeClosed(1, options.servers()).allMatch(id -> isSupervised(options, id));
     }
 

@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
@@ -62,6 +63,11 @@ final class ObservedReplica implements EnsembleReplica {
             server.synchronisationBegins();
         }
         replica.logging(zxid, record);
+    }
+
+    @Override
+    public Optional<ConsensusEvent.AdmissionPolicy> initialAdmission() {
+        return shipped.initialAdmission();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.zookit.simulator;
 import io.zookit.pipeline.GatewayTrust;
 import io.zookit.pipeline.NodeOptions;
 import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.RequiredCredentials;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
@@ -10,6 +11,7 @@ import io.zookit.snapshotting.RetentionPolicy;
 import io.zookit.snapshotting.SnapshotPolicy;
 import io.zookit.snapshotting.SnapshotPolicy.RestartRule;
 import java.util.List;
+import java.util.Set;
 
 /** Configures the request pipeline with small limits, so that a few requests are enough to reach each limit. */
 final class ReplicaOptions {
@@ -52,9 +54,29 @@ final class ReplicaOptions {
     static NodeOptions of(SimulationOptions options, long serverId) {
         return new NodeOptions(
                 pipeline(options, serverId),
-                Deployment.of(options).ensembleOptions(),
+                Deployment.of(options).ensembleOptions(options),
                 options.faults().contains(Fault.RECONFIG),
                 new GatewayTrust(List.of(SimulatedAuthScheme.identity(GatewayScenario.TRUSTED)), false));
+    }
+
+    /** A required certificate protects the data, and is the transport's concern. */
+    private static Limits limits(SimulationOptions options) {
+        Limits none = Limits.none();
+        return new Limits(
+                AdmissionScenario.requiresCredentials(options)
+                        ? new RequiredCredentials(Set.of(), RequiredCredentials.Certificate.ALL_CLIENTS)
+                        : none.credentials(),
+                none.enforceQuota(),
+                none.largeRequestBytes(),
+                none.waitMillisMax(),
+                none.staleness(),
+                none.watchesPerConnection(),
+                none.ephemeralsPerSession(),
+                none.freeSpace(),
+                none.connections(),
+                none.rates(),
+                none.sizes(),
+                none.capacityError());
     }
 
     private static PipelineOptions pipeline(SimulationOptions options, long serverId) {
@@ -77,7 +99,7 @@ final class ReplicaOptions {
                 true,
                 true,
                 new ReaperPolicy(SWEEP_MILLIS, SWEEP_MILLIS, 0),
-                Limits.none(),
+                limits(options),
                 new SimulatedRuntimeInfo(serverId));
     }
 }

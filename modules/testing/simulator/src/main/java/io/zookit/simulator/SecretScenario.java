@@ -140,7 +140,11 @@ final class SecretScenario {
 
     /** Returns whether a client must reconnect to receive its public password, because a rollback has retired the secret. */
     boolean mustReconnect(long sessionId) {
-        return !compatible.matches(sessionId, passwordOf(0, sessionId))
+        // The applications of the real client keep their passwords to themselves.
+        boolean hasSecretPassword = received.containsKey(sessionId)
+                ? !compatible.matches(sessionId, passwordOf(0, sessionId))
+                : SessionIds.tagOf(sessionId) != SessionIds.NO_TAG;
+        return hasSecretPassword
                 && members.values().stream()
                         .map(each -> each instanceof EnsemblePasswords passwords ? passwords.secret() : null)
                         .anyMatch(secret -> secret != null && secret.stage() == EnsembleSecret.Stage.RETIRED);
@@ -169,6 +173,11 @@ final class SecretScenario {
         }
     }
 
+    /** Returns whether some member runs an earlier release. */
+    boolean hasLegacyMember() {
+        return members.containsValue(compatible);
+    }
+
     void start() {
         if (world.options.has(Feature.SESSION_SECRET)) {
             world.again(() -> random.between(1, INTRUSION_MICROS_MAX), () -> world.healed, this::intrude);
@@ -191,7 +200,10 @@ final class SecretScenario {
                 .orElse(null);
         if (next == null) {
             boolean returns = kind == Kind.ROLLBACK && random.percent(RETURN_PERCENT);
-            changed = changed ? !returns : random.coin();
+            // An upgrade before the first session would start a new ensemble, which refuses the members that are left.
+            boolean mayChange =
+                    kind != Kind.UPGRADE || !world.checkers.history().txns().isEmpty();
+            changed = changed ? !returns : random.coin() && mayChange;
         } else {
             restart(next, CrashMode.KEEPS_ALL, DOWN_MICROS_MAX);
         }
@@ -266,6 +278,22 @@ final class SecretScenario {
                         throw new Violation("I42", "the first session, " + Zxid.text(id) + ", is not protected");
                     });
         }
+    }
+
+    /** Returns whether all servers serve, and have the default configuration. */
+    boolean allHaveDefaults() {
+        return allUse(SecretUse.GENERATED);
+    }
+
+    /** Returns whether a server has another key than a second one, or none. */
+    boolean lacksKeyOf(SimulatedServer server, SimulatedServer other) {
+        return keyOf(server).isEmpty() || !keyOf(server).equals(keyOf(other));
+    }
+
+    private String keyOf(SimulatedServer server) {
+        EnsembleSecret secret =
+                members.get(server.id()) instanceof EnsemblePasswords passwords ? passwords.secret() : null;
+        return secret == null ? "" : secret.key();
     }
 
     private boolean allUse(SecretUse use) {

@@ -102,6 +102,8 @@ final class ServerProcess implements StorageListener {
 
     /** Runs the member's events as those of this process. */
     private final class SimulatedRuntime implements MemberRuntime {
+        private final RandomStream nonces = random.named("nonces");
+
         @Override
         public MemberLinks links() {
             return quorum;
@@ -139,6 +141,7 @@ final class ServerProcess implements StorageListener {
 
         @Override
         public void membershipChanged(Membership before, Membership next) {
+            world.admission.activated(server, next);
             world.checkers.members().activated(next);
             world.trace(server.id(), "members", next.version(), next.members().size());
         }
@@ -151,6 +154,16 @@ final class ServerProcess implements StorageListener {
         @Override
         public List<String> joinProblems() {
             return List.of();
+        }
+
+        @Override
+        public boolean authenticatesPeers() {
+            return false;
+        }
+
+        @Override
+        public String newNonce() {
+            return Long.toHexString(nonces.any());
         }
 
         @Override
@@ -443,6 +456,9 @@ final class ServerProcess implements StorageListener {
         member.tick(nowMillis());
         if (replica.role() == Role.LEADING) {
             world.checkers.dispatch(checker -> checker.leadsOn(server));
+        }
+        if (node().verifiesMembers()) {
+            world.admission.demandsProofs(server);
         }
         ticked = true;
     }

@@ -80,7 +80,11 @@ final class SimulatedClient {
         random = world.random.named("client " + number);
         // A client that only reads is useful only for testing a deposed leader, so include one only with that fault.
         boolean readsOnly = number == 1 && world.options.faults().contains(Fault.OLD_LEADER);
-        workload = new Workload(number, readsOnly, world.random.named("workload " + number));
+        workload = new Workload(
+                number,
+                readsOnly,
+                AdmissionScenario.hasStranger(world.options),
+                world.random.named("workload " + number));
         session = new ClientSession(world, number, (int) random.between(500, 2_000));
         replies = new ReplyChecker(world, number, watches);
         order = new SessionOrderChecker(number, workload.privatePath());

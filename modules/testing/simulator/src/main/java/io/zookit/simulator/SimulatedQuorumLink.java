@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ final class SimulatedQuorumLink implements Endpoint<SimulatedQuorumLink.Item>, T
     // The writer.
     private final Deque<Runnable> unsent = new ArrayDeque<>();
     private @Nullable Outgoing source;
+    private Consumer<QuorumMessage> observer = _ -> {};
 
     // The reader.
     private final Deque<Item> arrived = new ArrayDeque<>();
@@ -81,6 +83,14 @@ final class SimulatedQuorumLink implements Endpoint<SimulatedQuorumLink.Item>, T
     @Override
     public Object peer() {
         return "server " + peer;
+    }
+
+    void observe(Consumer<QuorumMessage> sent) {
+        observer = sent;
+    }
+
+    boolean isStranger() {
+        return peer == Stranger.PEER;
     }
 
     boolean isDialer() {
@@ -236,6 +246,7 @@ final class SimulatedQuorumLink implements Endpoint<SimulatedQuorumLink.Item>, T
 
     private void put(QuorumMessage message) {
         process.repair().requireTrust("sends a quorum message");
+        observer.accept(message);
         if (message instanceof QuorumMessage.Proposal) {
             world.checkers.dispatch(checker -> checker.sends(server, name, message));
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of one simulated server process to its leader, or to its followers and observers. */
@@ -90,6 +91,15 @@ final class SimulatedQuorumLinks implements MemberLinks {
         });
     }
 
+    /** Accepts a connection from a host that is no server, and shows each message for it to an observer. */
+    void accept(long peer, SimulatedConnection<SimulatedQuorumLink.Item> connection, Consumer<QuorumMessage> observer) {
+        SimulatedQuorumLink wire = end(++lastAccepted, peer, connection, false);
+        wire.observe(observer);
+        connection.setAcceptorEndpoint(wire);
+        wires.put(wire.name(), wire);
+        process.node().learnerLinkUp(wire.name());
+    }
+
     private SimulatedQuorumLink end(
             long name, long peer, SimulatedConnection<SimulatedQuorumLink.Item> connection, boolean dialer) {
         return new SimulatedQuorumLink(world, server, process, random, name, peer, connection, dialer);
@@ -116,6 +126,13 @@ final class SimulatedQuorumLinks implements MemberLinks {
     public void close(long name, String reason) {
         world.trace(server.id(), "closes link", name, 0);
         world.checkers.dispatch(checker -> checker.closes(server, name, reason));
+        if (reason.startsWith("has not proved") && wires.containsKey(name)) {
+            world.trace(
+                    server.id(),
+                    wires.get(name).isStranger() ? "closes the stranger's link" : "closes a member's link",
+                    name,
+                    0);
+        }
         world.trace.log("link " + name + " of server " + server.id() + ": " + reason);
         dialing.remove(name);
         SimulatedQuorumLink wire = wires.remove(name);

@@ -110,6 +110,7 @@ public final class Simulation {
                 flap();
                 rest();
                 world.secrets.check(this::runUntil, SERVING_MICROS_MAX);
+                world.admission.check(this::runUntil, SERVING_MICROS_MAX);
                 checkAvailability();
                 forkHistory();
                 loseMajority();
@@ -168,6 +169,7 @@ public final class Simulation {
         repairs.start();
         new SessionCloser(world).start();
         world.secrets.start();
+        world.admission.start();
         while (steps < options.steps()) {
             step();
         }
@@ -406,7 +408,7 @@ public final class Simulation {
     /**
      * Returns whether a non-voter must wait for a later epoch, because it accepted an epoch from a server that never
      * became leader. A leader steps down if a voter is in this state, but not if a non-voter is; otherwise a removed
-     * server could depose the leader.
+     * server could depose the leader. A server that is no member also waits if it lacks the secret.
      */
     private boolean isLeftOut(SimulatedServer server) {
         ServerProcess process = server.process();
@@ -414,10 +416,13 @@ public final class Simulation {
             return false;
         }
         long promised = process.storage().epochs().accepted();
+        boolean isUnlisted = world.checkers.members().now().member(server.id()) == null;
         return world.servers.stream()
-                .map(SimulatedServer::process)
-                .filter(each -> each != null && each.replica().role() == Role.LEADING)
-                .allMatch(leader -> leader.storage().epochs().current() < promised);
+                .filter(SimulatedServer::leads)
+                .allMatch(leader -> leader.storage().epochs().current() < promised
+                        || (isUnlisted
+                                && leader.process().node().verifiesMembers()
+                                && world.secrets.lacksKeyOf(server, leader)));
     }
 
     /**

@@ -22,14 +22,19 @@ final class Workload {
 
     private final int client;
     private final boolean readsOnly;
+    private final boolean protectsEarly;
     private final RandomStream random;
     private boolean privateCreated;
     private int values;
     private int ephemerals;
     private int privateZnodes;
 
-    /** @param readsOnly whether the client only reads, so that no response waits behind a write that cannot commit */
-    Workload(int client, boolean readsOnly, RandomStream random) {
+    /**
+     * @param readsOnly whether the client only reads, so that no response waits behind a write that cannot commit
+     * @param protectsEarly whether it changes ACLs often, so that most of a run has protected data
+     */
+    Workload(int client, boolean readsOnly, boolean protectsEarly, RandomStream random) {
+        this.protectsEarly = protectsEarly;
         this.client = client;
         this.readsOnly = readsOnly;
         this.random = random;
@@ -42,6 +47,9 @@ final class Workload {
     ClientOperation next() {
         if (readsOnly) {
             return new ClientOperation.Sync();
+        }
+        if (protectsEarly && random.percent(25)) {
+            return guarded();
         }
         if (random.percent(PRIVATE_PERCENT)) {
             return onPrivateZnode();

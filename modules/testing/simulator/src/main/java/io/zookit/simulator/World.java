@@ -38,6 +38,7 @@ final class World {
 
     final Checkers checkers;
     final SecretScenario secrets;
+    final AdmissionScenario admission;
 
     World(SimulationOptions options, Trace trace) {
         this.options = options;
@@ -52,6 +53,7 @@ final class World {
                 agenda::nowMicros);
         random = new RandomStream(options.seed());
         secrets = new SecretScenario(this);
+        admission = new AdmissionScenario(this);
         // A mutation test recompiles the storage classes and supplies them through the context class loader.
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         ClassLoader usual = World.class.getClassLoader();

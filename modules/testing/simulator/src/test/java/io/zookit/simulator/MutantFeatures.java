@@ -33,6 +33,7 @@ import io.zookit.simulator.mutant.KeeperMutants;
 import io.zookit.simulator.mutant.Mutant;
 import io.zookit.simulator.mutant.RecipeMutants;
 import io.zookit.simulator.mutant.RepairMutants;
+import io.zookit.simulator.mutant.StrangerMutants;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -96,6 +97,8 @@ public final class MutantFeatures {
             return on(GATEWAY, HEARTBEATS);
         } else if (RepairMutants.has(mutant) || AvailabilityMutants.has(mutant)) {
             return on(HEARTBEATS);
+        } else if (StrangerMutants.has(mutant)) {
+            return on(SESSION_SECRET).when(options -> AdmissionScenario.hasStranger(options.withFeatures(features)));
         } else if (KeeperMutants.has(mutant)) {
             // Members report their plugins through the heartbeat extension.
             return on(KEEPER, HEARTBEATS);
@@ -167,6 +170,14 @@ public final class MutantFeatures {
                         .when(FAST_NETWORK.negate())
                         .when(draws(SecretScenario.Kind.NEW_ENSEMBLE));
             case ROLLBACK_KEEPS_CLIENTS_CONNECTED -> on(SESSION_SECRET).when(draws(SecretScenario.Kind.ROLLBACK));
+
+            // The admission of servers.
+            case ANY_RESPONSE_IS_A_SIGNATURE, NEW_ENSEMBLE_ADMITS_ANY_SERVER_AT_FIRST, CREDENTIALS_PROTECT_NOTHING ->
+                when(AdmissionScenario::requiresCredentials).when(draws(SecretScenario.Kind.LATE_MEMBER));
+            case FORGED_MEMBERSHIP_IS_ADOPTED, EMPTY_SERVER_ADOPTS_A_FORGED_MEMBERSHIP, SECRET_IS_NO_PROOF ->
+                faults(Fault.RECONFIG);
+            case WIPED_MEMBER_GETS_NO_TOKEN -> faults(Fault.WIPE);
+            case RULE_STARTS_DURING_AN_UPGRADE -> when(draws(SecretScenario.Kind.UPGRADE));
 
             // Availability.
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> on(APACHE_MEMBERS).singleFault(SingleFault.XID_REUSED);

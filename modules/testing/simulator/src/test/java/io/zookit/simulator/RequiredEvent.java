@@ -114,6 +114,23 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
                 events,
                 with(Feature.SESSION_SECRET, Feature.APACHE_MEMBERS).and(Seeds.draws(SecretScenario.Kind.LATE_MEMBER)),
                 "late legacy member");
+        add(
+                events,
+                AdmissionScenario::hasStranger,
+                "stranger joins",
+                "closes the stranger's link",
+                "stranger as follower at LEADING",
+                "stranger as observer at LEADING",
+                "stranger as follower at LOOKING",
+                "stranger is unlisted",
+                "stranger is unreachable",
+                "sends a token",
+                "forged vote",
+                "confirms a membership");
+        add(
+                events,
+                with(Feature.OBSERVER_MASTERS).and(AdmissionScenario::hasStranger),
+                "stranger as observer at FOLLOWING");
         for (SecretScenario.Kind kind : SecretScenario.Kind.values()) {
             add(events, with(Feature.SESSION_SECRET).and(Seeds.draws(kind)), "secret password " + kind);
         }

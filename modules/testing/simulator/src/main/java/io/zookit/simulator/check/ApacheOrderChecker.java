@@ -41,7 +41,9 @@ final class ApacheOrderChecker implements Checker {
             QuorumMessage.MemberUpdate.class,
             QuorumMessage.MemberStates.class,
             QuorumMessage.LeaderTransfer.class,
-            QuorumMessage.RelayChannel.class);
+            QuorumMessage.RelayChannel.class,
+            QuorumMessage.Challenge.class,
+            QuorumMessage.Proof.class);
 
     /** The state of Apache learners, by the link end of their leader or observer master. */
     private final Map<LinkEnd, Learner> learners = new HashMap<>();

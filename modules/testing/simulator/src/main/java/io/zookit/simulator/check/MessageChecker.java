@@ -24,6 +24,7 @@ final class MessageChecker implements Checker {
             "has not acknowledged a proposal within syncLimit",
             "is too slow",
             "the same server has reconnected",
+            "has not proved its membership",
             "has a newer history than this leader",
             "has a newer configuration than this leader",
             "is an observer, and this leader has no quorum",

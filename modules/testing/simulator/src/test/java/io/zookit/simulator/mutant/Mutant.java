@@ -337,6 +337,39 @@ public enum Mutant {
     /** Connected clients keep their secret passwords although all members accept public ones. */
     ROLLBACK_KEEPS_CLIENTS_CONNECTED,
 
+    // The admission of servers.
+    /** A server without a secret takes an empty response for a signature. */
+    ANY_RESPONSE_IS_A_SIGNATURE,
+    /** The token for the listed address is the nonce, which the link also carries. */
+    TOKEN_TRAVELS_ON_THE_LINK,
+    /** A server that claims to run an earlier release is admitted. */
+    OLDER_RELEASE_NEEDS_NO_PROOF,
+    /** A new ensemble that requires credentials demands no proof before it has a secret. */
+    NEW_ENSEMBLE_ADMITS_ANY_SERVER_AT_FIRST,
+    /** The first protected transaction reaches the servers that joined earlier without a proof. */
+    STRANGER_STAYS_CONNECTED,
+    /** Followers and observer masters do not adopt the leader's state of the rule. */
+    LEARNER_IGNORES_THE_RULE,
+    /** A restart ends the rule. */
+    RULE_IS_NOT_STORED,
+    /** The entries of a server that has not passed list other servers. */
+    UNPROVEN_SERVER_LISTS_ANOTHER,
+    /** A member adopts the membership in any vote. */
+    FORGED_MEMBERSHIP_IS_ADOPTED,
+    /** A server without data adopts the membership in any vote. */
+    EMPTY_SERVER_ADOPTS_A_FORGED_MEMBERSHIP,
+    /** Only the secret admits a server. */
+    WIPED_MEMBER_GETS_NO_TOKEN,
+    /** Only a listed address admits a server. */
+    SECRET_IS_NO_PROOF,
+    /** The leader does not examine the ACLs that it proposes. */
+    PROTECTED_PROPOSAL_GOES_UNNOTICED,
+    /** Required credentials do not count as a protection. */
+    CREDENTIALS_PROTECT_NOTHING,
+    /** No leader starts the rule. */
+    RULE_NEVER_STARTS,
+    /** The rule starts while members of an earlier release remain. */
+    RULE_STARTS_DURING_AN_UPGRADE,
     // Edited lines and forks.
     /** Edited lines need only their own quorum. */
     EDIT_WITHOUT_THE_OLD_QUORUM,

@@ -24,6 +24,7 @@ class MutantEditsTest {
                 RepairMutants.class,
                 ScenarioMutants.class,
                 SecretMutants.class,
+                StrangerMutants.class,
                 ServerMutants.class,
                 StorageMutants.class
             })

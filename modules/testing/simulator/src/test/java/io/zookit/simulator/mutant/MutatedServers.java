@@ -79,6 +79,7 @@ public final class MutatedServers {
         edits.addAll(MembershipMutants.EDITS.getOrDefault(mutant, List.of()));
         edits.addAll(EarlyCommitMutants.EDITS.getOrDefault(mutant, List.of()));
         edits.addAll(SecretMutants.EDITS.getOrDefault(mutant, List.of()));
+        edits.addAll(StrangerMutants.EDITS.getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

@@ -1,0 +1,138 @@
+package io.zookit.simulator;
+
+import io.zookit.model.Acl;
+import io.zookit.model.Txn;
+import io.zookit.simulator.check.Violation;
+import io.zookit.simulator.storage.StoredTxn;
+import io.zookit.wire.AdmissionState;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.StoredValue;
+import io.zookit.wire.TxnCodec;
+import io.zookit.zab.membership.Membership;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+
+/** Decides from the committed history when the members must refuse the {@link Stranger} (I44), and checks that they start to do so (L29). */
+final class AdmissionScenario {
+    private static final int CREDENTIALS_PERCENT = 25;
+    private static final int STRANGER_PERCENT = 75;
+
+    private final World world;
+    private final Stranger stranger;
+    private int examinedTxns;
+    private long firstProtectedZxid = Long.MAX_VALUE;
+    private boolean started;
+
+    AdmissionScenario(World world) {
+        this.world = world;
+        stranger = new Stranger(world, this);
+    }
+
+    /** Returns the value of {@code quorum.verifyMembers}. The operator turns it off for a member that can never give a proof. */
+    static boolean verifiesMembers(SimulationOptions options) {
+        return options.has(Feature.SESSION_SECRET) && Failovers.areAllSupervised(options);
+    }
+
+    /** Returns whether the client ports require credentials, which protects the data from the beginning. */
+    static boolean requiresCredentials(SimulationOptions options) {
+        return verifiesMembers(options) && options.choice("credentials").percent(CREDENTIALS_PERCENT);
+    }
+
+    static boolean hasStranger(SimulationOptions options) {
+        return verifiesMembers(options) && options.choice("stranger").percent(STRANGER_PERCENT);
+    }
+
+    Stranger stranger() {
+        return stranger;
+    }
+
+    void start() {
+        if (hasStranger(world.options)) {
+            stranger.start();
+        }
+    }
+
+    /** Returns whether the rule must have started: with the first session of a new ensemble, and otherwise once all members have stored that. */
+    boolean hasStarted() {
+        started = started
+                || (isNewEnsemble()
+                        ? !world.checkers.history().txns().isEmpty()
+                        : world.servers.stream().allMatch(AdmissionScenario::hasStoredStart));
+        return started;
+    }
+
+    private boolean isNewEnsemble() {
+        SecretScenario.Kind kind = SecretScenario.kind(world.options);
+        return kind == SecretScenario.Kind.NEW_ENSEMBLE || kind == SecretScenario.Kind.LATE_MEMBER;
+    }
+
+    private static boolean hasStoredStart(SimulatedServer server) {
+        return AdmissionState.parse(server.storage().value(StoredValue.ADMISSION.key()))
+                .started();
+    }
+
+    /** Returns whether a server has protected data, or leads a new ensemble that will. */
+    boolean mustRefuse(ServerProcess process, boolean claimsToProve) {
+        long lastZxid = process.node().lastZxid();
+        if (requiresCredentials(world.options)) {
+            return lastZxid == 0 ? claimsToProve && isNewEnsemble() : hasStarted();
+        }
+        return hasStarted() && process.replica().reportedZxid() >= firstProtectedZxid();
+    }
+
+    /** Returns whether a transaction must not reach a stranger, whenever that has joined. */
+    boolean isProtected(long zxid, byte[] record) {
+        return hasStarted()
+                && (requiresCredentials(world.options)
+                        || protects(record)
+                        || (zxid > firstProtectedZxid()
+                                && world.checkers.history().contains(zxid)));
+    }
+
+    private long firstProtectedZxid() {
+        List<StoredTxn> txns = world.checkers.history().txns();
+        for (; examinedTxns < txns.size() && firstProtectedZxid == Long.MAX_VALUE; examinedTxns++) {
+            StoredTxn txn = txns.get(examinedTxns);
+            firstProtectedZxid = protects(txn.record()) ? txn.zxid() : Long.MAX_VALUE;
+        }
+        return firstProtectedZxid;
+    }
+
+    private static boolean protects(byte[] record) {
+        return TxnCodec.read(JuteReader.of(record)).txn() instanceof Txn.SetAcl set
+                && !set.acl().equals(Acl.OPEN_UNSAFE);
+    }
+
+    /** Checks that a member may demand proofs from all servers. */
+    void demandsProofs(SimulatedServer server) {
+        if (world.secrets.hasLegacyMember()) {
+            throw server.breaks("L29", "demands proofs during an upgrade");
+        }
+    }
+
+    /** Checks a membership that a server activates. */
+    void activated(SimulatedServer server, Membership membership) {
+        if (membership.text().contains(Stranger.HOST)) {
+            throw server.breaks("I44", "adopts the membership in a forged vote");
+        }
+    }
+
+    /** Checks L29, once all servers serve. A protected ACL that only earlier releases have seen does not count. */
+    void check(BiPredicate<BooleanSupplier, Long> runUntil, long microsMax) {
+        if (!verifiesMembers(world.options) || !world.secrets.allHaveDefaults()) {
+            return;
+        }
+        boolean protectsData = requiresCredentials(world.options)
+                || (firstProtectedZxid() != Long.MAX_VALUE
+                        && SecretScenario.kind(world.options) != SecretScenario.Kind.UPGRADE);
+        BooleanSupplier holds = () -> world.servers.stream()
+                .filter(server ->
+                        server.process() != null && server.process().replica().isServing())
+                .allMatch(server -> hasStoredStart(server)
+                        && (!protectsData || server.process().node().verifiesMembers()));
+        if (!runUntil.test(holds, microsMax)) {
+            throw new Violation("L29", "some member admits servers without a proof");
+        }
+    }
+}
