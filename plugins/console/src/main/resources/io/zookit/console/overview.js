@@ -81,9 +81,10 @@ const ELECTION_COLUMNS = [
   textColumn('Reason', 'reason', {cell: election => capitalized(election.reason), class: 'wide'}),
 ];
 
-function plan({remedy, summary, preconditions, steps, loss}, index, open) {
+function plan({remedy, summary, preconditions, steps, loss, choice}, index, open) {
+  const heading = index === 0 ? 'Plan' : `Alternative ${index}`;
   return element('details', {class: 'card plan', 'data-remedy': remedy, open},
-    element('summary', {}, element('strong', {}, index === 0 ? 'Plan: ' : `Alternative ${index}: `), `${summary} `, element('strong', {}, loss)),
+    element('summary', {}, element('strong', {}, `${choice ? 'Choice' : heading}: `), `${summary} `, element('strong', {}, loss)),
     preconditions.length > 0 && [element('h3', {}, 'Requires'), element('ul', {}, preconditions.map(condition => element('li', {}, condition)))],
     element('h3', {}, 'Steps'),
     element('ol', {}, steps.map(step => element('li', {}, `${step.instruction}:`, element('pre', {}, step.shell)))));
@@ -163,9 +164,9 @@ export class Overview {
     this.plugins.show(status);
   }
 
-  /** Only the first plan is expanded, until the user expands or collapses one. */
+  /** Only a recommended plan is expanded, until the user expands or collapses one. */
   showPlans(plans) {
-    const wasOpen = ({remedy}, index) => this.plans.children[index]?.dataset.remedy === remedy ? this.plans.children[index].open : index === 0;
+    const wasOpen = ({remedy, choice}, index) => this.plans.children[index]?.dataset.remedy === remedy ? this.plans.children[index].open : index === 0 && !choice;
     this.planSection.hidden = plans.length === 0;
     render(this.plans, ...plans.map((each, index) => plan(each, index, wasOpen(each, index))));
   }

@@ -143,7 +143,7 @@ record DataPlans(RunningMembers members) {
         List<Long> forked = members.ids(RunningMembers::hasForked);
         List<Long> unforked = without(members.withData(), forked);
         List<Long> histories =
-                members.largestFirst(Plan.concat(unforked.stream().limit(1).toList(), forked));
+                members.withData(Plan.concat(unforked.stream().limit(1).toList(), forked));
         // The highest zxid is the newest only if the others have no more in their logs.
         List<Long> unsure = unforked.stream()
                 .skip(1)
@@ -162,7 +162,7 @@ record DataPlans(RunningMembers members) {
             }
             plans.add(plan);
         }
-        return Planner.alternativeHistories(plans);
+        return Planner.asChoices(plans);
     }
 
     /** A restored copy of a running server is reported as corrupt, and needs no forced quorum. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param preconditions a sentence for each condition that must hold before the first step
  * @param kept the servers whose writes remain; empty if no write is lost
  * @param unknowns a sentence for each thing that the reports do not show, and that may change the result
+ * @param choice whether the plan keeps one of several histories, none of which is recommended
  */
 public record Plan(
         Remedy remedy,
@@ -24,7 +25,8 @@ public record Plan(
         List<String> preconditions,
         List<Step> steps,
         List<Long> kept,
-        List<String> unknowns) {
+        List<String> unknowns,
+        boolean choice) {
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.,:/=-]+");
 
     /**
@@ -87,20 +89,27 @@ public record Plan(
                 concat(preconditions, next.preconditions),
                 concat(steps, next.steps),
                 next.kept.isEmpty() ? kept : next.kept,
-                concat(unknowns, next.unknowns));
+                concat(unknowns, next.unknowns),
+                choice || next.choice);
     }
 
     Plan withRemedy(Remedy main) {
-        return new Plan(main, summary, preconditions, steps, kept, unknowns);
+        return new Plan(main, summary, preconditions, steps, kept, unknowns, choice);
     }
 
     /** Returns this plan with a further sentence in its summary. */
     Plan withNote(String sentence) {
-        return new Plan(remedy, summary + " " + sentence, preconditions, steps, kept, unknowns);
+        return new Plan(remedy, summary + " " + sentence, preconditions, steps, kept, unknowns, choice);
     }
 
     Plan withUnknown(String sentence) {
-        return new Plan(remedy, summary, preconditions, steps, kept, concat(unknowns, List.of(sentence)));
+        return new Plan(remedy, summary, preconditions, steps, kept, concat(unknowns, List.of(sentence)), choice);
+    }
+
+    Plan asChoice() {
+        return new Plan(remedy, summary, preconditions, steps, kept, unknowns, true)
+                .withUnknown(
+                        "It is not known which history has more writes of its own, so the order of the choices is no recommendation.");
     }
 
     Map<String, @Nullable Object> fields() {
@@ -110,6 +119,7 @@ public record Plan(
         fields.put("preconditions", preconditions);
         fields.put("steps", steps.stream().map(Step::fields).toList());
         fields.put("keeps_only_writes_of", kept.isEmpty() ? null : kept);
+        fields.put("choice", choice);
         fields.put("loss", loss());
         return fields;
     }

@@ -115,7 +115,7 @@ final class PlanBuilder {
     }
 
     Plan build() {
-        return new Plan(remedy, summary, List.copyOf(preconditions), List.copyOf(steps), kept, List.of());
+        return new Plan(remedy, summary, List.copyOf(preconditions), List.copyOf(steps), kept, List.of(), false);
     }
 
     private PlanBuilder add(RemedyAction action, Collection<Long> servers, List<String> operands, List<String> lines) {

@@ -6,8 +6,6 @@ import static io.zookit.planner.RemedyAction.START;
 import static io.zookit.planner.RemedyAction.STOP;
 import static io.zookit.planner.RemedyAction.WAIT;
 import static io.zookit.planner.RunningMembers.without;
-import static io.zookit.planner.RunningMembers.znodes;
-import static io.zookit.planner.RunningMembers.zxid;
 import static io.zookit.wire.WaitReason.CANNOT_JOIN;
 import static io.zookit.wire.WaitReason.CONFLICT_WITHOUT_LEADER;
 import static io.zookit.wire.WaitReason.CONFLICT_WITH_LEADER;
@@ -27,7 +25,6 @@ import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.MemberState;
-import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.JoinFailure;
 import io.zookit.wire.WaitReason;
@@ -41,7 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Selects the remedies that can work in an observed state, and puts the one that loses the fewest writes first. It does no I/O. */
+/** Selects the remedies that can work in an observed state, and puts those that lose no writes first. It does no I/O. */
 public final class Planner {
     private final EnsembleStatus status;
     private final RunningMembers members;
@@ -60,13 +57,9 @@ public final class Planner {
             Planner planner = new Planner(status, List.of());
             return planner.combine(planner.problems());
         }
-        List<Plan> plans = new ArrayList<>();
-        Member newest = serverAt(status, status.sides().getFirst().getFirst());
-        for (List<Endpoint> side : status.sides()) {
-            boolean comesFirst = hasMoreWrites(serverAt(status, side.getFirst()), newest);
-            plans.addAll(comesFirst ? 0 : plans.size(), new Planner(status, side).keepSide(side));
-        }
-        return alternativeHistories(plans);
+        return asChoices(status.sides().stream()
+                .flatMap(side -> new Planner(status, side).keepSide(side).stream())
+                .toList());
     }
 
     private static Member serverAt(EnsembleStatus status, Endpoint address) {
@@ -76,22 +69,9 @@ public final class Planner {
                 .orElseThrow();
     }
 
-    /**
-     * Estimates whether one history has more writes of its own than that of a leader. Its further znodes must outnumber the transactions that
-     * the leader is known to have added, or else all znodes of the leader, as those of a rebuilt ensemble.
-     */
-    private static boolean hasMoreWrites(Member other, Member leader) {
-        long shared = Zxid.epoch(zxid(other)) == Zxid.epoch(zxid(leader)) ? Zxid.counter(zxid(other)) : 0;
-        long added = Math.max(0, Zxid.counter(zxid(leader)) - shared);
-        return znodes(other) - znodes(leader) > Math.min(added, znodes(leader));
-    }
-
-    /** Adds to plans that each keep another history that their order is an estimate. */
-    static List<Plan> alternativeHistories(List<Plan> plans) {
-        String sentence = "It is not known which history has more writes of its own; the order follows their znodes.";
-        return plans.size() < 2
-                ? plans
-                : plans.stream().map(plan -> plan.withUnknown(sentence)).toList();
+    /** Marks plans that each keep another history as equal choices. Neither zxids nor znodes show which history has more writes. */
+    static List<Plan> asChoices(List<Plan> plans) {
+        return plans.size() < 2 ? plans : plans.stream().map(Plan::asChoice).toList();
     }
 
     /** Returns the plan that resolves a split brain in favor of one side. */
@@ -361,28 +341,27 @@ public final class Planner {
         if (conflicting.isEmpty()) {
             return List.of();
         }
-        return orderHistories(dataPlans.keepLeader(leader, conflicting), members.get(leader), conflicting);
+        return histories(dataPlans.keepLeader(leader, conflicting), conflicting);
     }
 
-    /**
-     * Returns the plan that keeps the ensemble's data, among those that keep the data of a conflicting member.
-     *
-     * @param newest the member with the ensemble's newest data
-     */
-    private List<Plan> orderHistories(Plan keepEnsemble, Member newest, List<Long> conflicting) {
+    /** Returns the plan that keeps the ensemble's data, and those that keep the data of a conflicting member. */
+    private List<Plan> histories(Plan keepEnsemble, List<Long> conflicting) {
         // force-quorum needs the server's own line.
-        List<Long> candidates = members.largestFirst(conflicting).stream()
+        List<Long> candidates = members.withData(conflicting).stream()
                 .filter(id -> members.line(id).isPresent())
                 .toList();
-        List<Plan> plans =
-                new ArrayList<>(candidates.stream().map(dataPlans::keepMember).toList());
-        // A removed member reports no conflict, and may be larger only because znodes have been deleted since.
-        long larger = candidates.stream()
-                .map(members::get)
-                .takeWhile(server -> hasConflict(server) && (znodes(newest) == 0 || hasMoreWrites(server, newest)))
-                .count();
-        plans.add((int) larger, keepEnsemble);
-        return alternativeHistories(plans);
+        List<Plan> plans = new ArrayList<>(List.of(keepEnsemble));
+        for (long id : candidates) {
+            Plan plan = dataPlans.keepMember(id);
+            plans.add(
+                    members.get(id).report().waitsFor(CONFLICT_WITH_LEADER)
+                                    && !RunningMembers.hasForked(members.get(id))
+                            ? plan.withNote(
+                                    "Choose this if each member was restored from its own volume snapshot or copy, and this one is the newest.")
+                            : plan);
+        }
+        // A member that reports no conflict was removed or left behind by an operator, who has thereby chosen already.
+        return candidates.stream().map(members::get).anyMatch(Planner::hasConflict) ? asChoices(plans) : plans;
     }
 
     /** Omits the plans that give up writes if a member may have the newest ones. Apache ZooKeeper reports no zxid without a leader. */
@@ -433,7 +412,7 @@ public final class Planner {
             return afterMembershipEdit(config, plans);
         }
         if (!members.ids(Planner::hasConflict).isEmpty()) {
-            plans.addAll(alternativeHistories(members.largestFirst(members.ids()).stream()
+            plans.addAll(asChoices(members.withData(members.ids()).stream()
                     .map(dataPlans::keepMember)
                     .toList()));
         } else if (!absent.isEmpty()
@@ -490,7 +469,7 @@ public final class Planner {
                 .on(forked, MOVE_DATA, START)
                 .build();
         return Plan.concat(
-                orderHistories(rejoin, members.get(intact.getFirst()), forked),
+                histories(rejoin, forked),
                 forced.stream().filter(plan -> !forked.containsAll(plan.kept())).toList());
     }
 

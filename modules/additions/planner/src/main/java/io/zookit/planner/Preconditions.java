@@ -62,7 +62,7 @@ final class Preconditions {
             needs.add("You have set CONFIG to the path of zoo.cfg in your shell on " + Plan.names(withConfig)
                     + " (for example, CONFIG=/etc/zookit/zoo.cfg).");
         }
-        return new Plan(plan.remedy(), plan.summary(), needs, steps, plan.kept(), plan.unknowns());
+        return new Plan(plan.remedy(), plan.summary(), needs, steps, plan.kept(), plan.unknowns(), plan.choice());
     }
 
     /** Returns what the operator must provide for a step, because no member can report it or do it. */

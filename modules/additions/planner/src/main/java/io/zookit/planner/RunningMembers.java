@@ -271,12 +271,12 @@ final class RunningMembers {
         return get(id).report().awaitsRepair();
     }
 
-    static long zxid(Member server) {
+    private static long zxid(Member server) {
         return server.report().data().lastZxid();
     }
 
     /** Returns the number of znodes that clients have created. A damaged member has loaded none. */
-    static long znodes(Member server) {
+    private static long znodes(Member server) {
         return Math.max(0, Objects.requireNonNullElse(server.report().data().znodes(), 0L) - BUILT_IN_ZNODES);
     }
 
@@ -290,12 +290,9 @@ final class RunningMembers {
                 .toList();
     }
 
-    /** Sorts those of some members that have data by their number of znodes, in descending order. The zxids of different histories cannot be compared. */
-    List<Long> largestFirst(Collection<Long> ids) {
-        return withData().stream()
-                .filter(ids::contains)
-                .sorted(Comparator.comparingLong((Long id) -> znodes(get(id))).reversed())
-                .toList();
+    /** Returns those of some members that have data, in the order of their ids. */
+    List<Long> withData(Collection<Long> ids) {
+        return ids(server -> ids.contains(server.id()) && zxid(server) != 0);
     }
 
     /** Returns a phrase that helps the operator to compare a member's data with that of others. */

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the recovery plans. An expected plan lists its steps, each as an action and the ids of its servers, one digit for each.
@@ -198,8 +199,8 @@ class PlannerTest {
         first.set("fork", Fork.STANDALONE);
         assertTrue(plans().get(0).loss().startsWith("No data is discarded. It is not known whether"));
         assertEquals(
-                List.of(List.of(2L), List.of(1L)),
-                plans().stream().skip(2).map(Plan::kept).toList());
+                List.of(List.of(1L), List.of(2L)),
+                plans().stream().filter(Plan::choice).map(Plan::kept).toList());
     }
 
     @Test
@@ -295,29 +296,26 @@ class PlannerTest {
         serving(1, 1, 3, 1, 2);
         waiting(4, CONFLICT_WITH_LEADER);
         assertPlans(
+                "stop 4, resync 4, start 4; keeps 3",
                 "stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, replace_membership 4, create_initialize 12, start 4, start 12,"
-                        + " wait 12, start 3, wait 1234, stop 1234, set_lines 1234, replace_membership 1234, start 1234; keeps 4",
-                "stop 4, resync 4, start 4; keeps 3");
-        assertTrue(plans().get(0).preconditions().stream().noneMatch(need -> need.contains("superuser")));
+                        + " wait 12, start 3, wait 1234, stop 1234, set_lines 1234, replace_membership 1234, start 1234; keeps 4");
+        assertTrue(plans().get(1).preconditions().stream().noneMatch(need -> need.contains("superuser")));
         assertEquals(
                 "Move the data to data.until-TIME on server 4: zkTool.sh --config \"$(dirname \"$CONFIG\")\" resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
-                step(1, RemedyAction.RESYNC).text());
+                step(0, RemedyAction.RESYNC).text());
     }
 
-    @Test
-    void theLeadersDataComesFirstUnlessTheOtherHistoryHasMoreWrites() {
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10, 1_000})
+    void conflictingHistoriesAreEqualChoicesWhateverTheirSize(int znodes) {
         serving(2, 5, 2, 3);
-        reports.get(0).set("zxid", 0x200000004L);
-        MembResponse late = waiting(1, CONFLICT_WITH_LEADER).set("znodes", 14);
-        String keepLeader = "stop 1, resync 1, start 1; keeps 2";
-        String keepMember = "stop 23, move_data 23, start 23; keeps 1";
-        assertPlans(keepLeader, keepMember);
-        late.set("znodes", 15);
-        assertPlans(keepMember, keepLeader);
-        reports.get(0).set("zxid", 0x200001000L);
-        assertPlans(keepLeader, keepMember);
-        late.set("znodes", 16);
-        assertPlans(keepMember, keepLeader);
+        waiting(1, CONFLICT_WITH_LEADER).set("znodes", znodes);
+        assertPlans("stop 1, resync 1, start 1; keeps 2", "stop 23, move_data 23, start 23; keeps 1");
+        for (Plan plan : plans()) {
+            assertEquals(true, plan.fields().get("choice"));
+            assertTrue(plan.loss().endsWith("the order of the choices is no recommendation."), plan::loss);
+            assertEquals(plan.kept().contains(1L), plan.summary().contains("volume snapshot"), plan::summary);
+        }
     }
 
     @Test
@@ -414,10 +412,12 @@ class PlannerTest {
         waiting(2, CONFLICT_WITHOUT_LEADER).set("znodes", 20);
         absent(MemberState.DOWN, 3);
         assertEquals(
-                List.of("start_voters []", "force_member [2]", "force_member [1]"),
+                List.of("start_voters []", "force_member [1]", "force_member [2]"),
                 plans().stream()
                         .map(plan -> plan.remedy().code() + " " + plan.kept())
                         .toList());
+        assertEquals(
+                List.of(false, true, true), plans().stream().map(Plan::choice).toList());
     }
 
     @Test
@@ -430,6 +430,7 @@ class PlannerTest {
         assertPlans(
                 "stop 23, resync 23, stop 1, set_lines 1, set_lines 2, set_lines 3, start 1, start 23; keeps 1",
                 "stop 1, resync 1, set_lines 1, start 1; keeps 2");
+        assertTrue(plans().stream().allMatch(Plan::choice));
         String shared = THREE.replace("3888", "3888:participant");
         assertEquals(shared.lines().toList(), linesOf(0, 3));
         assertEquals(shared.replace("zk2", "0.0.0.0").lines().toList(), linesOf(0, 2));
@@ -453,6 +454,7 @@ class PlannerTest {
         lines = lines("1", "2");
         serving(2, 10, 1, 2);
         assertEquals(List.of(1L), plans().get(0).kept());
+        assertTrue(plans().stream().noneMatch(Plan::choice));
     }
 
     @Test

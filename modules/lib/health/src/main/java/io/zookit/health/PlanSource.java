@@ -6,6 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Supplies the plans of the admin command {@code ensemble_status}. The optional module {@code planner} provides it. Thread-safe. */
 public interface PlanSource {
-    /** Returns the recommended plan and then its alternatives, each as the fields of a JSON object. */
+    /** Returns the plans, those that lose no writes first, each as the fields of a JSON object. */
     List<Map<String, @Nullable Object>> plans(EnsembleStatus status);
 }

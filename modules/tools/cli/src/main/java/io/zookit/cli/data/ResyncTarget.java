@@ -22,7 +22,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The running ensemble that a stopped member joins.
@@ -110,17 +110,15 @@ record ResyncTarget(
         return Zxid.epoch(zxid);
     }
 
-    /** Returns the sentences that explain why serving members report no digest, or an empty string. */
+    /** Returns a sentence for each serving member that reports no digest. Only Zookit reports an epoch. */
     private static String missingDigests(EnsembleStatus status) {
-        Set<Long> ids = new TreeSet<>(status.serving());
-        status.members().stream()
-                .filter(member -> member.id() != null && member.report().data().digest() != null)
-                .forEach(member -> ids.remove(member.id()));
-        return ids.isEmpty()
-                ? ""
-                : " The servers " + ids
-                        + " report no digest. That requires digest.enabled."
-                        + " A corrupt member with repair.auto=true needs neither.";
+        return status.members().stream()
+                .filter(member -> member.inQuorum() && member.report().data().digest() == null)
+                .map(member -> " For a digest, " + member.name()
+                        + (member.report().epoch() == null
+                                ? ", which runs ZooKeeper, needs mntr in 4lw.commands.whitelist."
+                                : " needs digest.enabled=true."))
+                .collect(Collectors.joining());
     }
 
     /** Returns whether another voter may be a candidate that still counts the stopped member's promise of an epoch. */

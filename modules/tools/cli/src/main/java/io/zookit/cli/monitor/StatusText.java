@@ -76,7 +76,7 @@ final class StatusText {
         List<Plan> plans = Planner.plans(status);
         for (int i = 0; i < plans.size(); i++) {
             lines.add("");
-            lines.addAll(lines(i == 0 ? "Plan" : "Alternative " + i, plans.get(i)));
+            lines.addAll(lines(i, plans.get(i)));
         }
         // Problems and steps contain host names from the network.
         return lines.stream().map(Escapes::controls).toList();
@@ -97,7 +97,8 @@ final class StatusText {
         return notes;
     }
 
-    static List<String> lines(String heading, Plan plan) {
+    static List<String> lines(int index, Plan plan) {
+        String heading = plan.choice() ? "Choice" : index == 0 ? "Plan" : "Alternative " + index;
         List<String> lines = new ArrayList<>(List.of(heading + ": " + plan.summary()));
         plan.preconditions().forEach(condition -> lines.add("  Requires: " + condition));
         int number = 0;

@@ -1,12 +1,20 @@
 package io.zookit.cli.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.cli.common.ToolException;
 import io.zookit.cli.data.ResyncTarget.Agreement;
 import io.zookit.cli.data.ResyncTarget.Lines;
 import io.zookit.config.Config;
+import io.zookit.health.CertificateFault;
 import io.zookit.health.EnsembleConfig;
+import io.zookit.health.EnsembleStatus;
+import io.zookit.health.EnsembleStatus.Health;
+import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.health.MemberState;
+import io.zookit.health.MemberStatus;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipRules.Source;
 import io.zookit.wire.MembershipText;
@@ -52,6 +60,41 @@ class ResyncTargetTest {
         StringWriter out = new StringWriter();
         target(configured, running, isVerified).printNextSteps("zoo.cfg", new PrintWriter(out));
         return out.toString().lines().toList();
+    }
+
+    private static Member voterWithoutDigest(long id, String report) {
+        return new Member(
+                id,
+                null,
+                MemberState.SERVING,
+                null,
+                CertificateFault.NONE,
+                true,
+                false,
+                true,
+                null,
+                false,
+                MemberStatus.parse("state=serving\n" + report).orElseThrow());
+    }
+
+    @Test
+    void aRefusalNamesTheSettingThatEachVoterNeedsForADigest() {
+        EnsembleStatus status = new EnsembleStatus(
+                0,
+                Health.DEGRADED,
+                "",
+                null,
+                null,
+                0,
+                List.of(),
+                List.of(voterWithoutDigest(2, "id=2"), voterWithoutDigest(3, "id=3\nepoch=1")),
+                List.of(),
+                List.of());
+        Config config = Config.parse("zoo.cfg", "clientPort=2181\ndataDir=" + directory, Map.of());
+        String refusal = assertThrows(ToolException.class, () -> ResyncTarget.of(status, config))
+                .getMessage();
+        assertTrue(refusal.contains("server 2, which runs ZooKeeper, needs mntr in 4lw.commands.whitelist."), refusal);
+        assertTrue(refusal.contains("server 3 needs digest.enabled=true."), refusal);
     }
 
     @Test

@@ -18,7 +18,8 @@ class StatusTextTest {
         List<Plan.Step> steps = List.of(
                 new Plan.Step(RemedyAction.QUERY, List.of(3L), RemedyAction.QUERY.command(), List.of()),
                 new Plan.Step(RemedyAction.WAIT, List.of(2L, 3L), RemedyAction.WAIT.command(), List.of()));
-        Plan plan = new Plan(Remedy.FORCE_NEWEST, "First.", List.of("Space."), steps, List.of(1L), List.of("Doubt."));
+        Plan plan = new Plan(
+                Remedy.FORCE_NEWEST, "First.", List.of("Space."), steps, List.of(1L), List.of("Doubt."), false);
         assertEquals("""
                 Plan: First.
                   Requires: Space.
@@ -27,7 +28,14 @@ class StatusTextTest {
                   2. Wait for servers 2 and 3 to serve:
                        until zkServer.sh --config "$(dirname "$CONFIG")" status "$CONFIG"; do sleep 1; done
                   Writes that are not on server 1 are lost. Doubt.
-                """.lines().toList(), StatusText.lines("Plan", plan));
+                """.lines().toList(), StatusText.lines(0, plan));
+    }
+
+    @Test
+    void noChoiceOfAHistoryIsPresentedAsThePlan() {
+        Plan plan = new Plan(Remedy.KEEP_LEADER, "Keep it.", List.of(), List.of(), List.of(1L), List.of(), true);
+        assertEquals("Choice: Keep it.", StatusText.lines(0, plan).getFirst());
+        assertEquals(StatusText.lines(0, plan), StatusText.lines(1, plan));
     }
 
     @Test
