@@ -43,6 +43,12 @@ if ! command -v actionlint > /dev/null; then
   export PATH="$PATH:$tools/actionlint/bin"
 fi
 
+# Only the part "plugins" of the full tier needs Gradle. .ci/release has no part, and installs it.
+if [ "${part-plugins}" = plugins ] && ! command -v gradle > /dev/null; then
+  install_from_conda_forge gradle gradle=9.3.1
+  export PATH="$PATH:$tools/gradle/bin"
+fi
+
 if [ -z "${OLD_BASH:-}" ]; then
   install_from_conda_forge bash bash=4.4.18
   export OLD_BASH="$tools/bash/bin/bash"

@@ -58,6 +58,13 @@
                     <version>${zookit.version}</version>
                     <scope>test</scope>
                 </dependency>
+                <!-- A client, for tests of your own. -->
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-client</artifactId>
+                    <version>${zookit.version}</version>
+                    <scope>test</scope>
+                </dependency>
                 <!-- A complete server, for ServedIT. -->
                 <dependency>
                     <groupId>io.zookit</groupId>

@@ -92,6 +92,20 @@ class NewPluginsIT {
     }
 
     @Test
+    void aGeneratedProjectRunsTheDebuggingTest() throws Exception {
+        Path folder = Files.createDirectories(directory.resolve("projects"));
+        type(folder, List.of("\"$KIT\"/bin/zkTool.sh plugin new storage journal"));
+        Path project = folder.resolve("storage-journal");
+        Distribution.copy(
+                kit.directory().resolve("docs/examples/tests/DebugTest.java"),
+                project.resolve("src/test/java/DebugTest.java"));
+
+        String output = maven.run(0, project, "test", "-Dtest=DebugTest");
+
+        assertTrue(output.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), output);
+    }
+
+    @Test
     void aSessionExpiryEndsTheSessionsOfAServer() throws Exception {
         List<String> lines = install("session", "patient", "PatientExpiryTest", "PackagingIT", "ServedIT");
         lines.addAll(PAGE.linesFrom("session.patient."));
