@@ -88,7 +88,7 @@ public abstract class ByteStorageContract {
         Method location = ByteStorageContract.class.getDeclaredMethod("theDataIsInTheDirectories");
         try {
             RULES.runRule(location, () -> {
-                theDataIsInTheDirectories();
+                checkLocation();
                 return null;
             });
         } catch (AssertionError misplaced) {
@@ -263,6 +263,10 @@ public abstract class ByteStorageContract {
     @Test
     @Remedy("Commit in sync() and put(), and find the existing blobs in open().")
     void theDataIsInTheDirectories() throws IOException {
+        checkLocation();
+    }
+
+    private void checkLocation() throws IOException {
         new LocalDataCheck((data, log) -> new FramedStorage(newPlugin(), data, log, ServerClock.system()))
                 .run(directory);
     }
