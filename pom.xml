@@ -98,7 +98,7 @@
         <jackson.version>3.3.1</jackson.version>
         <jline.version>4.7.1</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
-        <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+        <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
         <prometheus.version>1.10.0</prometheus.version>
 
         <!-- Tests only. -->

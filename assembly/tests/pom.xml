@@ -279,26 +279,26 @@
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper</artifactId>
-                                    <version>3.8.6</version>
-                                    <outputDirectory>${project.build.directory}/apache/3.8.6</outputDirectory>
+                                    <version>3.8.8</version>
+                                    <outputDirectory>${project.build.directory}/apache/3.8.8</outputDirectory>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.8.6</version>
-                                    <outputDirectory>${project.build.directory}/apache/3.8.6</outputDirectory>
+                                    <version>3.8.8</version>
+                                    <outputDirectory>${project.build.directory}/apache/3.8.8</outputDirectory>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper</artifactId>
-                                    <version>3.9.6</version>
-                                    <outputDirectory>${project.build.directory}/apache/3.9.6</outputDirectory>
+                                    <version>3.9.7</version>
+                                    <outputDirectory>${project.build.directory}/apache/3.9.7</outputDirectory>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.9.6</version>
-                                    <outputDirectory>${project.build.directory}/apache/3.9.6</outputDirectory>
+                                    <version>3.9.7</version>
+                                    <outputDirectory>${project.build.directory}/apache/3.9.7</outputDirectory>
                                 </artifactItem>
                             </artifactItems>
                         </configuration>
@@ -448,7 +448,7 @@
                 <zookit.killRounds>50</zookit.killRounds>
                 <zookit.endurance.minutes>60</zookit.endurance.minutes>
                 <zookit.growth.rounds>10</zookit.growth.rounds>
-                <zookit.apacheVersions>3.6.4,3.7.2,3.8.6,3.9.6,3.10</zookit.apacheVersions>
+                <zookit.apacheVersions>3.6.4,3.7.2,3.8.8,3.9.7,3.10</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>100</zookit.faults.freshSeeds>
                 <zookit.sweep.all>true</zookit.sweep.all>
             </properties>

@@ -109,7 +109,7 @@ class ChangeStreamIT {
 
     /** The events of these servers have no zxid. */
     @ParameterizedTest
-    @ValueSource(strings = {"3.6.4", "3.8.6"})
+    @ValueSource(strings = {"3.6.4", "3.8.8"})
     void streamFallsBackToComparisonOnOlderApacheServers(String version) throws Exception {
         try (ApacheProcess server = ApacheProcess.startVersion(version, directory)) {
             compareAfterCuts(server.port());

@@ -45,7 +45,7 @@ class LongLivedClientIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.6.4", "3.9.6"})
+    @ValueSource(strings = {"3.6.4", "3.9.7"})
     void recipesConvergeOnApache(String version) throws Exception {
         try (ApacheProcess server = ApacheProcess.startVersion(version, directory);
                 Link link = Link.to(server.port());

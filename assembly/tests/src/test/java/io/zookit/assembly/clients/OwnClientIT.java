@@ -109,7 +109,7 @@ class OwnClientIT {
 
     /** Requests that these servers do not support fail with a reason, and the session continues. */
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.6"})
+    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.8", "3.9.7"})
     void clientWorksWithOlderApacheServers(String version) throws Exception {
         try (ApacheProcess server = ApacheProcess.startVersion(version, directory)) {
             everyRequest(server.connectString(), Integer.parseInt(version.substring(2, 3)));

@@ -75,7 +75,7 @@ class MigrationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.6.4", "3.7.2", "3.8.6", "3.9.6"})
+    @ValueSource(strings = {"3.6.4", "3.7.2", "3.8.8", "3.9.7"})
     void aMemberOfAnOlderVersionIsMigratedInPlaceAndBack(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE)
                 .ofVersion(version)

@@ -42,8 +42,7 @@ final class JwksSource implements JWKSetSource<SecurityContext> {
     /** The member of a returned set that lists the defects of the keys that could not be parsed. */
     static final String MALFORMED = "malformed";
 
-    /** Nimbus refuses a text that reaches this size. */
-    private static final int BYTES_LIMIT = (1 << 20) + 1;
+    private static final int BYTES_MAX = 1 << 20;
 
     private static final String SAFE_URL =
             "(?i)(https://[^/@]+|http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?)(/\\S*)?";
@@ -108,7 +107,7 @@ final class JwksSource implements JWKSetSource<SecurityContext> {
     }
 
     private static String text(InputStream in) throws IOException {
-        return TextFiles.read(new BoundedInputStream(in, BYTES_LIMIT));
+        return TextFiles.read(new BoundedInputStream(in, BYTES_MAX));
     }
 
     /** Nimbus's retriever limits only each read, so a response that trickles in would block all later refreshes. */
