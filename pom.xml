@@ -80,6 +80,8 @@
         <zookit.testJvm>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Dslf4j.internal.verbosity=ERROR</zookit.testJvm>
         <!-- With less inlining, the optimizing compiler needs much less CPU time. The start scripts and the tests use these options. -->
         <zookit.optimizingJit>-XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9</zookit.optimizingJit>
+        <!-- The compiler's warnings, which fail the pre-merge tier. -->
+        <zookit.lint>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-exports,-classfile</zookit.lint>
 
         <!-- Libraries. All versions in the build are defined in this block. -->
         <disruptor.version>4.0.0</disruptor.version>
@@ -102,6 +104,7 @@
         <prometheus.version>1.10.0</prometheus.version>
 
         <!-- Tests only. -->
+        <!-- JUnit stays at 5, because the contracts and the extensions must work for its users. GradleBuildIT runs them on JUnit 6. -->
         <junit.version>5.14.5</junit.version>
         <archunit.version>1.5.1</archunit.version>
         <jazzer.version>0.30.0</jazzer.version>
@@ -575,6 +578,45 @@
                                 <useModulePath>false</useModulePath>
                             </configuration>
                         </execution>
+                        <!-- Error Prone and NullAway. The profile "error-prone" runs them on single modules, and the pre-merge tier
+                             on all at once, in modules/testing/architecture-tests. The goal "compile" would replace the module's classes. -->
+                        <execution>
+                            <id>error-prone</id>
+                            <phase>none</phase>
+                            <goals>
+                                <goal>testCompile</goal>
+                            </goals>
+                            <configuration>
+                                <testExcludes>
+                                    <exclude>**/module-info.java</exclude>
+                                    <exclude>example-auth-token/**</exclude>
+                                </testExcludes>
+                                <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
+                                <useModulePath>false</useModulePath>
+                                <useIncrementalCompilation>false</useIncrementalCompilation>
+                                <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+                                <failOnWarning>true</failOnWarning>
+                                <compilerArgs>
+                                    <arg>${zookit.lint}</arg>
+                                    <arg>-XDcompilePolicy=simple</arg>
+                                    <arg>--should-stop=ifError=FLOW</arg>
+                                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF</arg>
+                                </compilerArgs>
+                                <annotationProcessorPaths>
+                                    <path>
+                                        <groupId>com.google.errorprone</groupId>
+                                        <artifactId>error_prone_core</artifactId>
+                                        <version>${errorprone.version}</version>
+                                    </path>
+                                    <path>
+                                        <groupId>com.uber.nullaway</groupId>
+                                        <artifactId>nullaway</artifactId>
+                                        <version>${nullaway.version}</version>
+                                    </path>
+                                </annotationProcessorPaths>
+                            </configuration>
+                        </execution>
                     </executions>
                 </plugin>
                 <plugin>
@@ -921,12 +963,40 @@
                             <artifactId>maven-compiler-plugin</artifactId>
                             <configuration>
                                 <compilerArgs>
-                                    <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-exports,-classfile</arg>
+                                    <arg>${zookit.lint}</arg>
                                 </compilerArgs>
                             </configuration>
                         </plugin>
                     </plugins>
                 </pluginManagement>
+            </build>
+        </profile>
+        <!-- mvn process-classes -Perror-prone: Error Prone and NullAway on each module of the build. See .ci/test. -->
+        <profile>
+            <id>error-prone</id>
+            <properties>
+                <zookit.checkedSources>**/*.java</zookit.checkedSources>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>error-prone</id>
+                                <phase>process-classes</phase>
+                                <configuration>
+                                    <compileSourceRoots>
+                                        <!-- With src/main/java, the compiler would find module-info.java. -->
+                                        <root>${project.basedir}/src/main</root>
+                                    </compileSourceRoots>
+                                    <testIncludes>${zookit.checkedSources}</testIncludes>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
             </build>
         </profile>
         <!-- mvn verify -Pfull: every test but the endurance run. -->

@@ -511,7 +511,8 @@
     </dependencies>
 
     <profiles>
-        <!-- Error Prone and NullAway check all production code in one compilation, because starting them for each module takes minutes. -->
+        <!-- Error Prone and NullAway check all production code in one compilation, because starting them for each module takes minutes.
+             The root POM configures them. -->
         <profile>
             <id>premerge</id>
             <!-- The optional and provided libraries of that code. -->
@@ -542,9 +543,7 @@
                         <executions>
                             <execution>
                                 <id>error-prone</id>
-                                <goals>
-                                    <goal>testCompile</goal>
-                                </goals>
+                                <phase>test-compile</phase>
                                 <configuration>
                                     <compileSourceRoots>
                                         <root>${project.basedir}/../../../modules</root>
@@ -554,32 +553,6 @@
                                         <include>*/src/main/java/**/*.java</include>
                                         <include>*/*/src/main/java/**/*.java</include>
                                     </testIncludes>
-                                    <testExcludes>
-                                        <exclude>**/module-info.java</exclude>
-                                        <exclude>example-auth-token/**</exclude>
-                                    </testExcludes>
-                                    <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
-                                    <useModulePath>false</useModulePath>
-                                    <useIncrementalCompilation>false</useIncrementalCompilation>
-                                    <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
-                                    <compilerArgs combine.children="append">
-                                        <arg>-XDcompilePolicy=simple</arg>
-                                        <arg>--should-stop=ifError=FLOW</arg>
-                                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                        <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF</arg>
-                                    </compilerArgs>
-                                    <annotationProcessorPaths>
-                                        <path>
-                                            <groupId>com.google.errorprone</groupId>
-                                            <artifactId>error_prone_core</artifactId>
-                                            <version>${errorprone.version}</version>
-                                        </path>
-                                        <path>
-                                            <groupId>com.uber.nullaway</groupId>
-                                            <artifactId>nullaway</artifactId>
-                                            <version>${nullaway.version}</version>
-                                        </path>
-                                    </annotationProcessorPaths>
                                 </configuration>
                             </execution>
                         </executions>
