@@ -10,6 +10,7 @@ module io.zookit.config {
     exports io.zookit.config;
     exports io.zookit.config.internal to
             io.zookit.kernel,
+            io.zookit.server,
             io.zookit.storagehost;
     exports io.zookit.config.keys to
             io.zookit.cli,

@@ -25,7 +25,7 @@ import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.auth.IdentityGrantProvider;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
-import io.zookit.storagehost.StorageStack;
+import io.zookit.storagehost.layout.StorageStack;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

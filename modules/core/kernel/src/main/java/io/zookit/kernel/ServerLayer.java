@@ -4,7 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.jobs.Worker;
 import io.zookit.model.Id;
 import io.zookit.spi.PluginProvider;
-import io.zookit.storagehost.StorageStack;
+import io.zookit.storagehost.layout.StorageStack;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.net.URISyntaxException;

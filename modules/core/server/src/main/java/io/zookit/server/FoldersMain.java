@@ -5,16 +5,15 @@ import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.data.DataDirectory;
 import io.zookit.server.data.DataReset;
-import io.zookit.server.data.DirectoryState;
+import io.zookit.server.data.Decision;
 import io.zookit.server.data.IntegritySettings;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.FolderContent;
-import io.zookit.storagehost.LostLog;
-import io.zookit.storagehost.ReplacementJournal;
-import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.layout.DirectoryInventory;
+import io.zookit.storagehost.layout.LostLog;
+import io.zookit.storagehost.layout.ReplacementJournal;
+import io.zookit.storagehost.layout.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,11 +53,9 @@ final class FoldersMain {
         switch (command) {
             case "prepare" -> DataReset.run(directory, false);
             case "delete" -> DataReset.run(directory, true);
-            case "has-data" -> {
-                DirectoryInventory inventory = directory.scan();
-                System.out.println(!inventory.withData().isEmpty()
-                        || inventory.folders().stream().anyMatch(FolderContent::hasData));
-            }
+            case "has-data" ->
+                System.out.println(
+                        directory.scan().copies().stream().anyMatch(copy -> copy.hasData() || copy.newestName() >= 0));
             case "log-directory" ->
                 System.out.println(hasLogInDataDir() ? BasicKey.DATA_DIR.key() : BasicKey.DATA_LOG_DIR.key());
             case "restore-log" -> restoreLog();
@@ -73,10 +70,14 @@ final class FoldersMain {
         }
         DataDirectory selected = withAnyOwner();
         LostLog log = new LostLog(selected.config());
-        if (IntegritySettings.of(config).members() > 1 && selected.state() == DirectoryState.LIVE) {
+        if (IntegritySettings.of(config).members() > 1
+                && selected.decision() instanceof Decision.Start start
+                && start.content() == Decision.Content.DATA) {
             log.recordLogOfApache();
         }
-        if (List.of(DirectoryState.LOG_LOST, DirectoryState.LEGACY_PAIR).contains(selected.state())) {
+        Decision decision = selected.decision();
+        if (decision instanceof Decision.Compare
+                || (decision instanceof Decision.Start start && start.content() == Decision.Content.LOST_LOG)) {
             log.createDirectory();
         }
     }
@@ -94,7 +95,7 @@ final class FoldersMain {
             return false;
         }
         String storage = selected.storage();
-        List<Path> paths = inventory.pathsOf(storage);
+        List<Path> paths = inventory.copyOf(storage).entries();
         boolean isStandard = StorageOwnership.isStandard(storage);
         if (isStandard && inventory.hasLogIn(config.dataDir())) {
             return true;
@@ -105,7 +106,7 @@ final class FoldersMain {
             return false;
         }
         // After a repair or a salvage, a standard storage has values, but no log files yet.
-        return !isStandard || inventory.foldersOf(storage).stream().anyMatch(FolderContent::hasValues);
+        return !isStandard || inventory.copyOf(storage).hasValues();
     }
 
     /** Selects the storage plugin that the directory records as its owner, because a script may not know {@code plugin.storage}. */

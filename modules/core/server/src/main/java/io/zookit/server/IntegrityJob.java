@@ -12,6 +12,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.storagehost.layout.NeededFiles;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

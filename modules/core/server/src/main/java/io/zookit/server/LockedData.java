@@ -9,7 +9,7 @@ import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.data.DataDirectory;
-import io.zookit.server.data.DirectoryState;
+import io.zookit.server.data.Decision;
 import io.zookit.server.data.DirectoryStorageLocation;
 import io.zookit.server.data.IntegritySettings;
 import io.zookit.server.data.RunningServerGuard;
@@ -19,11 +19,10 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.storagehost.StorageSelection;
-import io.zookit.storagehost.StoredData;
 import io.zookit.storagehost.guard.GuardedStorage;
+import io.zookit.storagehost.layout.StoredData;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +43,7 @@ record LockedData(DataDirectory directory, DirectoryStorageLocation location, Da
                 () -> toInspect(
                         directory, server.surroundings(), options, plugins.newStorage(config, server.surroundings())));
         // If there is a lock file, another Zookit server is reported as such first.
-        if (Files.notExists(config.dataDir().resolve(StoredData.APACHE_FOLDER).resolve("lock"))) {
+        if (Files.notExists(StoredData.apacheFolder(config.dataDir()).resolve("lock"))) {
             requireNoZooKeeper(server);
         }
         DataRepair repair = new DataRepair(
@@ -83,7 +82,8 @@ record LockedData(DataDirectory directory, DirectoryStorageLocation location, Da
     private static Storage toInspect(
             DataDirectory directory, Surroundings surroundings, IntegrityOptions options, Storage configured) {
         if (BasicKey.PLUGIN_STORAGE_WRAPPERS.text(directory.config()).isEmpty()
-                || !List.of(DirectoryState.LIVE, DirectoryState.LOG_LOST).contains(directory.state())) {
+                || !(directory.decision() instanceof Decision.Start start
+                        && start.content() != Decision.Content.NONE)) {
             return GuardedStorage.of(configured);
         }
         DataDirectory unwrapped = directory.withoutWrappers();

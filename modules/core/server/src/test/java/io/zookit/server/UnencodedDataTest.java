@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
 import io.zookit.server.data.UnencodedData;
-import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.layout.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -70,9 +70,12 @@ public final class Directories {
         // Only the slower call reports the cause of a failure.
         return names != null
                 ? List.of(names)
-                : list(directory).stream()
-                        .map(entry -> String.valueOf(entry.getFileName()))
-                        .toList();
+                : list(directory).stream().map(Directories::nameOf).toList();
+    }
+
+    /** Returns the last element of a path. */
+    public static String nameOf(Path path) {
+        return String.valueOf(path.getFileName());
     }
 
     /** Returns a value that changes when another file or directory takes the place of this one, if the file system shows that. */

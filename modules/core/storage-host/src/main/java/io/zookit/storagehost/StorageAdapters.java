@@ -27,7 +27,7 @@ public final class StorageAdapters {
     }
 
     /** @param unreported supplies the context of each further instance that reads the intact half of a damaged storage */
-    static Storage create(StorageProvider provider, PluginContext context, Supplier<PluginContext> unreported) {
+    public static Storage create(StorageProvider provider, PluginContext context, Supplier<PluginContext> unreported) {
         if (!(provider instanceof ByteStorageProvider bytes)) {
             return provider.create(context);
         }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storagehost.layout.StorageLocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

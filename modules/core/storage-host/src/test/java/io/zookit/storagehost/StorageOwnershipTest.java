@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.zookit.config.Config;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storagehost.layout.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

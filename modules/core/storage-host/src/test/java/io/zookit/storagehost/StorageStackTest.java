@@ -18,6 +18,7 @@ import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageCodecProvider;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.storage.StorageWrapperProvider;
+import io.zookit.storagehost.layout.StorageStack;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

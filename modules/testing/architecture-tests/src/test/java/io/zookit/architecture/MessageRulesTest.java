@@ -32,7 +32,7 @@ class MessageRulesTest {
             "health.SrvrResponse",
             "cli.rollout.CheckResult",
             // The text is the content of a stored file, and so part of a released format.
-            "storagehost.RollbackMarker",
+            "storagehost.layout.RollbackMarker",
             // The released types Problem, Setting and SettingException have no component for the value.
             "config.Problem",
             "gateway.GatewayFile",

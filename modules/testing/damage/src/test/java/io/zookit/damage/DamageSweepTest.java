@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.ToolRun;
 import io.zookit.server.DataDirectoryException;
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.layout.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.zookit.damage;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

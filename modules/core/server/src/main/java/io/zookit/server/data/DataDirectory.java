@@ -5,29 +5,31 @@ import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
+import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.FolderContent;
-import io.zookit.storagehost.LostLog;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.MisplacedData;
-import io.zookit.storagehost.ReplacementJournal;
-import io.zookit.storagehost.RollbackMarker;
 import io.zookit.storagehost.StorageAdapters;
-import io.zookit.storagehost.StorageOwnership;
-import io.zookit.storagehost.StorageResolver;
 import io.zookit.storagehost.StorageSelection;
-import io.zookit.storagehost.StorageStack;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.StoredExtent;
+import io.zookit.storagehost.layout.DataFileModes;
+import io.zookit.storagehost.layout.DirectoryFacts;
+import io.zookit.storagehost.layout.DirectoryInventory;
+import io.zookit.storagehost.layout.DirectoryScanner;
+import io.zookit.storagehost.layout.LostLog;
+import io.zookit.storagehost.layout.Refusal;
+import io.zookit.storagehost.layout.ReplacementJournal;
+import io.zookit.storagehost.layout.RollbackMarker;
+import io.zookit.storagehost.layout.StorageOwnership;
+import io.zookit.storagehost.layout.StorageResolver;
+import io.zookit.storagehost.layout.StoredData;
+import io.zookit.storagehost.layout.VolumeCheck;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,8 +43,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>{@link #resolved} selects the storage of the existing data.
- *   <li>{@link #state} scans the directories once, and decides by the table in {@link DirectoryState}. {@link #check} turns the state
- *       into a refusal or warnings.
+ *   <li>{@link #check} scans the directories, and carries out the {@link Decision}. A tool needs only its first rules, in {@link #disorder}.
  *   <li>{@link #open} opens the data.
  *   <li>{@link #replacement} replaces it.
  * </ol>
@@ -54,6 +55,7 @@ public final class DataDirectory {
 
     private final Config config;
     private final PluginSource source;
+    private final DirectoryScanner scanner;
 
     /** The scan that has selected the storage. A startup checks it instead of listing a large directory again. */
     private final @Nullable DirectoryInventory selectingScan;
@@ -65,6 +67,7 @@ public final class DataDirectory {
     private DataDirectory(Config config, PluginSource source, @Nullable DirectoryInventory selectingScan) {
         this.config = config;
         this.source = source;
+        this.scanner = new DirectoryScanner(config);
         this.selectingScan = selectingScan;
     }
 
@@ -103,7 +106,7 @@ public final class DataDirectory {
 
     /** Returns whether the storage is {@code mapdb}, and has its files directly in {@code version-2} or would create them there. */
     public boolean isFlat() {
-        return storage().equals(StoredData.MAPDB) && MapdbLayout.of(config) == MapdbLayout.FLAT;
+        return scanner.isFlat();
     }
 
     /** Returns {@code dataDir}, and {@code dataLogDir} if that is another directory. */
@@ -115,7 +118,7 @@ public final class DataDirectory {
 
     /** Lists the directories. The result includes the folders that plugins have written before there was a record of the owner. */
     public DirectoryInventory scan() {
-        return read(() -> DirectoryInventory.scan(config, this::isThirdPartyStorage));
+        return read(() -> scanner.scan(this::isThirdPartyStorage));
     }
 
     boolean isThirdPartyStorage(String id) {
@@ -129,30 +132,9 @@ public final class DataDirectory {
                         plugin.kind() == PluginKind.STORAGE && plugin.id().equals(id));
     }
 
-    public DirectoryState state() {
-        return DirectoryState.of(inspect(scan()));
-    }
-
-    private DirectoryState.Facts inspect(DirectoryInventory found) {
-        Optional<ReplacementJournal> journal = journal();
-        if (journal.isPresent()) {
-            // The other facts mean nothing while files are being moved.
-            return new DirectoryState.Facts(storage(), found, journal, Optional.empty(), List.of(), false, false);
-        }
-        Path marker = found.marker().orElse(null);
-        return read(() -> new DirectoryState.Facts(
-                storage(),
-                found,
-                journal,
-                MisplacedData.find(config),
-                storage().equals(StoredData.FILES) && marker == null
-                        ? List.of()
-                        : new SetAsideDirectories(config)
-                                .apacheCopies(marker != null || found.isOutsideApacheFolder(storage())),
-                marker != null
-                        && Files.isDirectory(marker)
-                        && Directories.list(marker).isEmpty(),
-                found.foldersOf(storage()).stream().noneMatch(FolderContent::hasLog) && new LostLog(config).isLost()));
+    /** Returns what the stored data implies, without the rules that only keep a server from starting. */
+    public Decision decision() {
+        return Decision.of(read(() -> scanner.inspect(scan())), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -165,49 +147,65 @@ public final class DataDirectory {
      */
     public List<String> check(PluginSource loaded, boolean mayBeRunning, Function<String, RuntimeException> refusal) {
         DataDirectory directory = new DataDirectory(config, loaded);
+        DirectoryInventory found;
         try {
             // A conversion may have ended while the plugins were starting.
             Optional<String> owner = StorageOwnership.read(config).recordedOwner();
-            DirectoryInventory found =
-                    selectingScan != null && selectingScan.recordedOwner().equals(owner)
-                            ? selectingScan
-                            : directory.scan();
-            return new DirectoryCheck(directory, inspect(found), refusal).run(mayBeRunning);
+            found = selectingScan != null && selectingScan.recordedOwner().equals(owner)
+                    ? selectingScan
+                    : directory.scan();
         } catch (IOException unreadable) {
             throw refusal.apply(unsearchable(unreadable));
         }
+        DirectoryFacts facts = read(() -> scanner.inspect(found));
+        Optional<Refusal> missingWrites = read(
+                () -> scanner.missingWrites(facts, old -> directory.with(old).extent()));
+        DirectoryMessages messages = new DirectoryMessages(directory);
+        Function<Refusal, RuntimeException> failure = cause -> switch (cause) {
+            case Refusal.InterruptedCommand _ -> new StorageException(messages.describe(cause), null);
+            case Refusal.WrongDirectory _, Refusal.TwoLayouts _ -> refusal.apply(messages.describe(cause) + ".");
+            default -> refusal.apply(messages.describe(cause));
+        };
+        return switch (Decision.of(facts, VolumeCheck.problem(config, found), missingWrites)) {
+            case Decision.Start(var content) ->
+                content == Decision.Content.LOST_LOG ? List.of() : messages.warnings(facts);
+            case Decision.ContinueRepair _ -> List.of();
+            case Decision.Compare _ -> new StorageComparison(directory, facts, failure).run(mayBeRunning);
+            case Decision.Refuse(var cause) -> throw failure.apply(cause);
+        };
     }
 
-    /** Returns the journal of an interrupted replacement. That of a repair is void if nothing has been moved, or everything was moved back. */
-    public Optional<ReplacementJournal> journal() {
-        return read(() -> {
-            ReplacementJournal journal = ReplacementJournal.read(config).orElse(null);
-            boolean isVoid = journal == null
-                    || (journal.isRepair() && !new SetAsideDirectories(config).hasContent(journal.setAsideName()));
-            return isVoid ? Optional.empty() : Optional.ofNullable(journal);
-        });
+    /** Returns the cause and the remedy if the files are partly moved, so that no tool may use them. Fails if a command is pending. */
+    public Optional<String> disorder() {
+        requireNoPendingCommand();
+        return switch (Decision.ofPlacement(read(scanner::placement)).orElse(null)) {
+            case Decision.ContinueRepair(var name) -> Optional.of(DirectoryMessages.interruptedRepair(name));
+            case Decision.Refuse(var cause) -> Optional.of(new DirectoryMessages(this).describe(cause));
+            case null, default -> Optional.empty();
+        };
+    }
+
+    /** Describes a repair that has moved some or all of the files, and has not started the new storage yet. */
+    public Optional<String> interruptedRepair() {
+        return journal()
+                .filter(ReplacementJournal::isRepair)
+                .map(repair -> DirectoryMessages.interruptedRepair(repair.setAsideName()));
+    }
+
+    Optional<ReplacementJournal> journal() {
+        return read(scanner::journal);
     }
 
     /** Fails if a tool has been interrupted while it replaced the data. */
     public void requireNoPendingCommand() {
-        Optional<String> command = replacement().pendingCommand();
-        if (command.isPresent()) {
-            throw new StorageException(
-                    "zkTool.sh " + ReplacementJournal.nameOf(command.get())
-                            + " was interrupted while it replaced the data in " + config.dataDir()
-                            + ". No data is lost. Repeat that command to complete it",
-                    null);
-        }
+        replacement().pendingCommand().map(Refusal.InterruptedCommand::new).ifPresent(cause -> {
+            throw new StorageException(new DirectoryMessages(this).describe(cause), null);
+        });
     }
 
-    /** Returns the cause and the remedy if files are in the wrong folder. */
-    public Optional<String> misplacement() {
-        return read(() -> MisplacedData.find(config));
-    }
-
-    /** See {@link LostLog#ofApache}. */
+    /** Describes the finding of {@link LostLog#ofApache}. */
     public Optional<String> lostApacheLog() {
-        return read(() -> new LostLog(config).ofApache());
+        return read(() -> new LostLog(config).ofApache()).map(new DirectoryMessages(this)::missingLog);
     }
 
     public StorageOwnership ownership() {
@@ -236,20 +234,12 @@ public final class DataDirectory {
 
     /** Like {@link #paths}, with {@code version-2/mapdb-1} in place of its parent. */
     public List<Path> folders() {
-        return paths().stream()
-                .map(entry -> MapdbLayout.folderOf(storage(), entry))
-                .toList();
+        return read(scanner::folders);
     }
 
     /** Returns those files of the selected storage that are named like ZooKeeper's logs and snapshots. */
     public List<Path> files() {
-        List<Path> files = new ArrayList<>();
-        for (Path folder : storage().contains("+")
-                ? roots().stream().map(new StorageStack(config)::folder).toList()
-                : folders()) {
-            files.addAll(read(() -> StoredData.files(folder)));
-        }
-        return files;
+        return read(scanner::files);
     }
 
     // Opening
@@ -276,6 +266,17 @@ public final class DataDirectory {
         return new OpenData(this, access);
     }
 
+    /** Reads the extent of the selected storage, through a view if it has one. */
+    StoredExtent extent() {
+        try (Storage files = load();
+                Storage view = files.readOnlyView().or(files::lockedView).orElse(files)) {
+            view.open();
+            return StoredExtent.of(view);
+        } catch (StartException notInstalled) {
+            throw new StorageException(String.valueOf(notInstalled.getMessage()), notInstalled);
+        }
+    }
+
     /** Returns whether the selected storage has data, which must not be in use. */
     public boolean holdsData() {
         try (OpenData data = open(OpenData.Access.INTACT)) {
@@ -291,7 +292,7 @@ public final class DataDirectory {
                     Files.createDirectories(root);
                 }
             } catch (IOException failure) {
-                throw refusal.apply(VolumeCheck.notCreatable(root, failure.toString()));
+                throw refusal.apply(DirectoryMessages.notCreatable(root, failure.toString()));
             }
         }
     }
@@ -310,22 +311,10 @@ public final class DataDirectory {
 
     /** Applies {@link DataFileModes} to the directories, and logs what it cannot change. */
     public void restrictAccess() {
-        if (StorageSelection.format(config).getFirst().equals(StoredData.MEMORY)) {
-            return;
-        }
-        DataFileModes modes = new DataFileModes();
-        modes.restrict(
-                roots(),
-                () -> StorageOwnership.isStandard(storage())
-                        ? List.of()
-                        : StorageOwnership.read(config).paths(storage()));
-        if (modes.changed() > 0) {
-            LOG.info("Removed the access of other users from {} of the data files and folders", modes.changed());
-        }
-        modes.warning().ifPresent(warning -> LOG.warn("{}", warning));
+        DataFileModes.apply(config);
     }
 
-    /** Updates the {@link RollbackMarker}, and logs a failure. */
+    /** Updates the marker that keeps Apache ZooKeeper from starting empty, and logs a failure. */
     public void updateRollbackMarker() {
         try {
             if (!storage().equals(StoredData.MEMORY) && !EnsembleKey.SHADOW_ENABLED.flag(config)) {
@@ -334,7 +323,7 @@ public final class DataDirectory {
         } catch (IOException unwritable) {
             LOG.warn(
                     "Cannot update the marker in {}: {}. Without it, Apache ZooKeeper would start empty in this directory; the next startup retries",
-                    config.dataDir().resolve(StoredData.APACHE_FOLDER),
+                    StoredData.apacheFolder(config.dataDir()),
                     unwritable.toString());
         }
     }

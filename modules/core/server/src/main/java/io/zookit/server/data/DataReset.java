@@ -3,16 +3,16 @@ package io.zookit.server.data;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.FolderContent;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.ReplacementJournal;
-import io.zookit.storagehost.RollbackMarker;
-import io.zookit.storagehost.StorageOwnership;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.DirectoryInventory;
+import io.zookit.storagehost.layout.DirectoryMoves;
+import io.zookit.storagehost.layout.DirectoryScanner;
+import io.zookit.storagehost.layout.FolderMoves;
+import io.zookit.storagehost.layout.ReplacementJournal;
+import io.zookit.storagehost.layout.StorageOwnership;
+import io.zookit.storagehost.layout.StoredCopy;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -33,19 +33,17 @@ public final class DataReset {
     public static void run(DataDirectory data, boolean force) throws IOException {
         Config config = data.config();
         StorageOwnership ownership = data.ownership();
-        DirectoryInventory found = DirectoryInventory.scan(
-                config, id -> ownership.storages().contains(id) || data.isThirdPartyStorage(id));
-        Set<Path> paths = new TreeSet<>(found.pathsOf(StoredData.FILES));
-        ownership.storages().stream()
-                .filter(ownership::hasDeclaredPaths)
-                .map(found::pathsOf)
-                .forEach(paths::addAll);
-        found.pathsOf(StoredData.MAPDB).stream()
-                .filter(path -> force || path.endsWith(StoredData.APACHE_FOLDER))
-                .forEach(paths::add);
-        found.folders().stream()
-                .filter(FolderContent::hasData)
-                .forEach(folder -> paths.add(MapdbLayout.entryOf(folder.path())));
+        DirectoryInventory found = new DirectoryScanner(config)
+                .scan(id -> ownership.storages().contains(id) || data.isThirdPartyStorage(id));
+        Set<Path> paths = new TreeSet<>();
+        for (StoredCopy copy : found.copies()) {
+            boolean isKnown = copy.storage().equals(StoredData.FILES) || ownership.hasDeclaredPaths(copy.storage());
+            boolean isMapdb = copy.storage().equals(StoredData.MAPDB);
+            copy.entries().stream()
+                    .filter(path -> isKnown || (isMapdb && (force || StoredData.isApacheFolder(path))))
+                    .forEach(paths::add);
+            copy.dataFolders().forEach(folder -> paths.add(StoredData.entryOf(folder)));
+        }
         if (!force && (!paths.isEmpty() || ReplacementJournal.isCommandPending(config))) {
             Path directory = paths.stream()
                     .findFirst()
@@ -63,39 +61,19 @@ public final class DataReset {
 
         RunningServerGuard.requireStopped(data);
         for (Path path : paths) {
-            delete(path);
+            FolderMoves.delete(path);
         }
         for (String name :
                 List.of(StorageOwnership.FILE, ReplacementJournal.REPAIR_FILE, ReplacementJournal.COMMAND_FILE)) {
             Files.deleteIfExists(config.dataDir().resolve(name));
         }
-        new DirectoryReplacement(data, false).discardStaging();
+        new DirectoryMoves(config).discardStaging();
         for (Path directory : Directories.of(config)) {
             Files.deleteIfExists(directory.resolve("myid"));
         }
     }
 
-    /** Keeps a mount point, and the copies that have been set aside in a directory. */
-    private static void delete(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-                && (staysInPlace(path) || staysInPlace(path.resolve(MapdbLayout.FOLDER)))) {
-            for (Path entry : FolderMoves.content(path)) {
-                delete(entry);
-            }
-            RollbackMarker.deleteIn(path);
-        } else {
-            Directories.delete(path);
-        }
-    }
-
     private static StorageException refusal(String message) {
         return new StorageException(message, null);
-    }
-
-    private static boolean staysInPlace(Path folder) throws IOException {
-        return Files.isDirectory(folder)
-                && (FolderMoves.staysInPlace(folder)
-                        || Directories.list(folder).stream()
-                                .anyMatch(entry -> SetAsideDirectories.isName(String.valueOf(entry.getFileName()))));
     }
 }

@@ -10,9 +10,12 @@ import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.ReplacementJournal;
-import io.zookit.storagehost.StorageOwnership;
 import io.zookit.storagehost.StorageSelection;
+import io.zookit.storagehost.layout.DirectoryMoves;
+import io.zookit.storagehost.layout.FolderMoves;
+import io.zookit.storagehost.layout.ReplacementJournal;
+import io.zookit.storagehost.layout.SetAsideDirectories;
+import io.zookit.storagehost.layout.StorageOwnership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -21,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +35,6 @@ public final class DirectoryStorageLocation implements StorageLocation {
     private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
-
-    /** The file of a standard storage's or a byte storage's snapshot, other than the empty one at zxid 0. */
-    private static final Pattern SNAPSHOT =
-            Pattern.compile("snapshot\\.0*[1-9a-f][0-9a-f]*(\\.(gz|snappy|[0-9]+))?", Pattern.CASE_INSENSITIVE);
 
     private final DataDirectory directory;
     private final Config config;
@@ -133,40 +131,15 @@ public final class DirectoryStorageLocation implements StorageLocation {
      */
     private Optional<String> lackOfSpace() throws IOException {
         FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
-        long copy = copyBytes(aside.ownPaths());
+        long copy = FolderMoves.copyBytes(aside.ownPaths());
         long logFileBytes = IntegritySettings.logFileBytes(config);
         // A storage preallocates a log file only if twice its size is free.
         long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFileBytes ? 0 : logFileBytes;
         return FreeSpace.isSameVolume(config.dataDir(), config.dataLogDir())
-                ? lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + log + floor.bytes(copy))
-                : lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + floor.bytes(0))
-                        .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), log + floor.bytes(0)));
-    }
-
-    /**
-     * Describes the free space that a directory lacks, if any. A volume that reports no size has an unknown amount of free space, which does not
-     * prevent a repair.
-     */
-    static Optional<String> lackOfSpace(String key, Path directory, long neededBytes) {
-        return directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < neededBytes
-                ? Optional.of(key + " needs " + ((neededBytes >> 20) + 1) + " MB of free space")
-                : Optional.empty();
-    }
-
-    /** Estimates the size of the leader's snapshot: that of the largest local one or, without any, that of all files. */
-    static long copyBytes(List<Path> paths) throws IOException {
-        long snapshotBytes = 0;
-        long allBytes = 0;
-        for (Path path : paths) {
-            for (Path file : FolderMoves.filesBelow(path.toRealPath())) {
-                long bytes = file.toFile().length();
-                allBytes += bytes;
-                if (SNAPSHOT.matcher(String.valueOf(file.getFileName())).matches()) {
-                    snapshotBytes = Math.max(snapshotBytes, bytes);
-                }
-            }
-        }
-        return snapshotBytes == 0 ? allBytes : snapshotBytes;
+                ? FolderMoves.lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + log + floor.bytes(copy))
+                : FolderMoves.lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + floor.bytes(0))
+                        .or(() -> FolderMoves.lackOfSpace(
+                                BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), log + floor.bytes(0)));
     }
 
     @Override
@@ -174,7 +147,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
         nextAttemptMillis = clock.monotonicMillis() + RETRY_MILLIS;
         folders.release();
         try {
-            return new DirectoryReplacement(directory, false).setAside(keptValues, clock.wallMillis());
+            return new DirectoryMoves(config).setAside(directory.journal(), keptValues, clock.wallMillis());
         } catch (IOException failure) {
             throw moveFailure(failure);
         }

@@ -5,9 +5,9 @@ import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storagehost.LostLog;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.StorageLocks;
+import io.zookit.storagehost.layout.LostLog;
+import io.zookit.storagehost.layout.StorageLocks;
+import io.zookit.storagehost.layout.StoredData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,13 +96,13 @@ public final class OpenData implements AutoCloseable {
         own.addAll(directory.folders());
         if (directory.isFlat()) {
             // Without its value, the folder is not recognized yet.
-            directory.roots().forEach(root -> own.add(MapdbLayout.FLAT.folder(root)));
+            directory.roots().forEach(root -> own.add(StoredData.apacheFolder(root)));
         }
         try {
             close();
         } finally {
             created.removeBelow(own);
-            created.removeIfEmpty(own.stream().map(MapdbLayout::entryOf).toList());
+            created.removeIfEmpty(own.stream().map(StoredData::entryOf).toList());
         }
         return true;
     }

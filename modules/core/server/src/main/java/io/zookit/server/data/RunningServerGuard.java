@@ -3,9 +3,9 @@ package io.zookit.server.data;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.StorageLocks;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.DirectoryInventory;
+import io.zookit.storagehost.layout.StorageLocks;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +23,6 @@ import java.util.stream.Stream;
  * port in its configuration, so a listener that visibly uses other data does not count.
  */
 public final class RunningServerGuard {
-    private static final Pattern SERVER_FILE = Pattern.compile(".*/(version-2|mapdb-1)/(lock|log\\.\\p{XDigit}+)");
-
     private RunningServerGuard() {}
 
     /**
@@ -35,8 +32,9 @@ public final class RunningServerGuard {
     public static void requireStopped(DataDirectory directory) {
         Config config = directory.config();
         DirectoryInventory inventory = directory.scan();
-        List<Path> paths =
-                inventory.paths().values().stream().flatMap(List::stream).toList();
+        List<Path> paths = inventory.copies().stream()
+                .flatMap(copy -> copy.entries().stream())
+                .toList();
         if (directory.read(() -> StorageLocks.isHeld(paths))) {
             throw refusal(config.dataDir() + " is in use by another server", "Stop that server first");
         }
@@ -48,7 +46,7 @@ public final class RunningServerGuard {
 
     /** Throws a {@link StorageException} if ZooKeeper is writing the log. This suffices for a command that only reads. */
     public static void requireClosedLog(Config config) {
-        Path logs = config.dataLogDir().resolve(StoredData.APACHE_FOLDER);
+        Path logs = StoredData.apacheFolder(config.dataLogDir());
         Optional<ProcessHandle> writer =
                 otherProcesses().filter(process -> hasLogOpen(process, logs)).findAny();
         if (writer.isPresent()) {
@@ -97,13 +95,13 @@ public final class RunningServerGuard {
     /** Compares the files instead of their paths, which differ in a container. */
     private static boolean usesOtherData(Map<String, Path> files, Config config) {
         List<Path> descriptors = files.entrySet().stream()
-                .filter(file -> SERVER_FILE.matcher(file.getKey()).matches())
+                .filter(file -> StoredData.isKeptOpen(file.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
         try {
             for (Path descriptor : descriptors) {
                 for (Path root : Directories.of(config)) {
-                    Path own = root.resolve(StoredData.APACHE_FOLDER)
+                    Path own = StoredData.apacheFolder(root)
                             .resolve(Files.readSymbolicLink(descriptor).getFileName());
                     if (Files.exists(own) && Files.isSameFile(own, descriptor)) {
                         return false;

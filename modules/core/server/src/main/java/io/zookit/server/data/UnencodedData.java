@@ -2,9 +2,12 @@ package io.zookit.server.data;
 
 import io.zookit.config.Config;
 import io.zookit.pipeline.operator.HistoryJobs;
-import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.Directories;
 import io.zookit.storagehost.StorageSelection;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.FolderMoves;
+import io.zookit.storagehost.layout.SetAsideDirectories;
+import io.zookit.storagehost.layout.StorageOwnership;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -16,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,9 +30,6 @@ import java.util.stream.Stream;
 public final class UnencodedData {
     /** How many levels below a data directory are searched. */
     private static final int DEPTH_MAX = 5;
-
-    /** The directory of a standard storage, a renamed one, or an archive of one. */
-    private static final Pattern STANDARD_DIRECTORY = Pattern.compile("(version|mapdb)-[0-9].*");
 
     private final List<String> codecs;
     private final List<Path> roots;
@@ -88,7 +87,7 @@ public final class UnencodedData {
             for (String storage : ownership.storages()) {
                 if (!isEncoded(storage)) {
                     unencodedNames.add(storage);
-                    ownership.paths(storage).forEach(path -> unencodedNames.add(String.valueOf(path.getFileName())));
+                    ownership.paths(storage).forEach(path -> unencodedNames.add(Directories.nameOf(path)));
                 }
             }
         } catch (IOException unreadable) {
@@ -106,7 +105,7 @@ public final class UnencodedData {
             return;
         }
         for (Path entry : entries) {
-            String name = String.valueOf(entry.getFileName());
+            String name = Directories.nameOf(entry);
             // The directory of an encoded storage is named after it, also with a suffix.
             if (isEncoded(name) || roots.contains(entry)) {
                 continue;
@@ -126,8 +125,8 @@ public final class UnencodedData {
     /** Recognizes a log or snapshot file, anything that a tool has set aside, and a known name with any extension. */
     private boolean isUnencoded(Path entry, String name, Path directory) {
         return StoredData.zxidOf(entry) >= 0
-                || STANDARD_DIRECTORY.matcher(name).matches()
-                || SetAsideDirectories.isName(String.valueOf(directory.getFileName()))
+                || StoredData.resemblesStandardFolder(name)
+                || SetAsideDirectories.isName(Directories.nameOf(directory))
                 || (name.contains(SetAsideDirectories.MARK) && !SetAsideDirectories.isName(name))
                 || unencodedNames.stream().anyMatch(known -> name.equals(known) || name.startsWith(known + "."));
     }

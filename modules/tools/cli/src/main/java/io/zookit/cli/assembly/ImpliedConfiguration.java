@@ -14,7 +14,7 @@ import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.TextFiles;
 import io.zookit.spi.PluginKind;
-import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.layout.StorageOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

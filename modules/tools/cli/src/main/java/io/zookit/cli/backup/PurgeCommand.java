@@ -19,8 +19,7 @@ import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageInventory;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.StoredData;
 import io.zookit.wire.MemberQuery;
 import java.nio.file.Path;
 import java.text.DateFormat;
@@ -256,7 +255,7 @@ public final class PurgeCommand extends ToolCommand {
     private static List<Long> zxids(List<Path> files, String prefix) {
         return files.stream()
                 .filter(file -> file.getFileName().toString().startsWith(prefix))
-                .filter(file -> MapdbLayout.describePlaceholder(file).isEmpty())
+                .filter(file -> StoredData.describePlaceholder(file).isEmpty())
                 .map(StoredData::zxidOf)
                 .distinct()
                 .sorted((one, other) -> Long.compare(other, one))

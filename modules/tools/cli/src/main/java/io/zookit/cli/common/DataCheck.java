@@ -37,7 +37,7 @@ public final class DataCheck implements AutoCloseable {
 
     /** Returns what a startup would report about the files that it needs. A storage without a read-only view is not checked. */
     public static List<Problem> run(DataLocation place) {
-        Optional<String> repair = place.interruptedRepair();
+        Optional<String> repair = place.directory().interruptedRepair();
         if (repair.isPresent()) {
             return List.of(Problem.warning(repair.get()));
         }

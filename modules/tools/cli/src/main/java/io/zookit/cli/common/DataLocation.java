@@ -13,11 +13,11 @@ import io.zookit.server.data.RunningServerGuard;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.LostLog;
-import io.zookit.storagehost.ReplacementJournal;
-import io.zookit.storagehost.StorageResolver;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.DirectoryInventory;
+import io.zookit.storagehost.layout.LostLog;
+import io.zookit.storagehost.layout.ReplacementJournal;
+import io.zookit.storagehost.layout.StorageResolver;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -150,8 +150,7 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
         try {
             opened = directory.open(OpenData.Access.INTACT);
         } catch (StorageException failure) {
-            if (mayOmitLogDirectory()
-                    && directory.folders().stream().anyMatch(path -> Files.exists(path.resolve(LostLog.MARKER)))) {
+            if (mayOmitLogDirectory() && directory.folders().stream().anyMatch(LostLog::isRecordedIn)) {
                 throw new ToolException(text + " was written with a separate dataLogDir. Specify " + storage()
                         + ":PATH/zoo.cfg, or " + storage() + ":" + config().dataDir() + ",DATALOGDIR");
             }
@@ -192,21 +191,9 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
         RunningServerGuard.requireStopped(directory.with(server));
     }
 
-    /** Describes a repair that has moved some or all of the files, and has not started the new storage yet. */
-    Optional<String> interruptedRepair() {
-        return directory
-                .journal()
-                .filter(ReplacementJournal::isRepair)
-                .map(repair ->
-                        "a repair was interrupted, and has moved files to the subdirectory " + repair.setAsideName()
-                                + " of the data directories. The server continues it when it starts. To use the old data instead, move those"
-                                + " files back, in place of any new ones");
-    }
-
     /** Fails if the files are partly moved. Unlike a server, a tool may choose among several storages. */
     public void requireFilesInPlace() {
-        directory.requireNoPendingCommand();
-        interruptedRepair().or(directory::misplacement).ifPresent(cause -> {
+        directory.disorder().ifPresent(cause -> {
             throw new ToolException(text + ": " + cause);
         });
     }

@@ -7,7 +7,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storagehost.Directories;
 import io.zookit.storagehost.StorageAdapters;
-import io.zookit.storagehost.StorageLocks;
+import io.zookit.storagehost.layout.StorageLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;

@@ -11,7 +11,7 @@ import io.zookit.server.ServerHeap;
 import io.zookit.server.data.OpenData;
 import io.zookit.server.data.RunningServerGuard;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storagehost.StorageOwnership;
+import io.zookit.storagehost.layout.StorageOwnership;
 import io.zookit.tree.HeapLayout;
 import java.util.Optional;
 

@@ -8,13 +8,12 @@ import io.zookit.config.keys.MonitoringKey;
 import io.zookit.config.keys.NetworkKey;
 import io.zookit.config.keys.PeerSecurityKey;
 import io.zookit.config.keys.SecurityKey;
-import io.zookit.storagehost.DirectoryInventory;
 import io.zookit.storagehost.StorageSelection;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.DirectoryScanner;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Names the differences from Apache ZooKeeper that can affect the clients or the jobs of a valid configuration. */
 final class MigrationNotes {
@@ -29,7 +28,7 @@ final class MigrationNotes {
         return of(config, storagesWithData(config));
     }
 
-    private static List<Problem> of(Config config, Set<String> storagesWithData) {
+    private static List<Problem> of(Config config, List<String> storagesWithData) {
         MigrationNotes found = new MigrationNotes(config);
         found.addAdminServerNotes();
         found.addTlsNotes();
@@ -47,7 +46,7 @@ final class MigrationNotes {
      * @param verbose whether to list the notes even if there is no ZooKeeper data; otherwise they are only counted
      */
     static List<Problem> unlessMigrated(Config config, boolean verbose) {
-        Set<String> storages = storagesWithData(config);
+        List<String> storages = storagesWithData(config);
         // ZooKeeper writes only the files format, so data in another selected storage was written by Zookit.
         boolean isMigrated = storages.contains(StorageSelection.name(config)) && !usesFiles(config);
         if (isMigrated) {
@@ -93,7 +92,7 @@ final class MigrationNotes {
         }
     }
 
-    private void addSessionNotes(Set<String> storagesWithData) {
+    private void addSessionNotes(List<String> storagesWithData) {
         if (config.mode() == Mode.STANDALONE && storagesWithData.contains(StoredData.FILES)) {
             add(
                     "a standalone server derives session passwords from a secret, so the sessions of ZooKeeper expire at the migration");
@@ -166,12 +165,12 @@ final class MigrationNotes {
         return StorageSelection.name(config).equals(StoredData.FILES);
     }
 
-    private static Set<String> storagesWithData(Config config) {
+    private static List<String> storagesWithData(Config config) {
         try {
-            return DirectoryInventory.scan(config).withData();
+            return new DirectoryScanner(config).scan(_ -> false).withData();
         } catch (IOException unreadable) {
             // Only a check that needs no access to the data gets here.
-            return Set.of();
+            return List.of();
         }
     }
 }

@@ -2,7 +2,7 @@ package io.zookit.cli.data;
 
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.TextFiles;
-import io.zookit.server.data.SetAsideDirectories;
+import io.zookit.storagehost.layout.SetAsideDirectories;
 import io.zookit.wire.PropertiesText;
 import java.io.IOException;
 import java.io.PrintWriter;

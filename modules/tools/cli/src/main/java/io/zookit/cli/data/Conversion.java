@@ -23,11 +23,12 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.StorageOwnership;
-import io.zookit.storagehost.StorageResolver;
-import io.zookit.storagehost.StoredData;
 import io.zookit.storagehost.StoredExtent;
+import io.zookit.storagehost.layout.DirectoryMoves;
+import io.zookit.storagehost.layout.DirectoryScanner;
+import io.zookit.storagehost.layout.StorageOwnership;
+import io.zookit.storagehost.layout.StorageResolver;
+import io.zookit.storagehost.layout.StoredData;
 import io.zookit.wire.StoredValue;
 import java.io.File;
 import java.io.IOException;
@@ -144,15 +145,12 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
     /** Returns whether the source has an older layout, and fails if its folder could not be moved away. */
     private boolean hasMovableFolder() throws IOException {
         origin.requireDirectories();
-        for (Path folder : origin.directory().folders()) {
-            if (folder.endsWith(MapdbLayout.FOLDER)
-                    && (Files.isSymbolicLink(folder) || Directories.isMountPoint(folder))) {
-                throw new ToolException(
-                        folder
-                                + " is a mount point or a symbolic link, so the data would leave its volume; nothing was changed."
-                                + " First put its files into a plain directory of that name, on a volume that contains all of version-2");
-            }
-        }
+        new DirectoryScanner(origin.config()).separateMapdbFolder().ifPresent(folder -> {
+            throw new ToolException(
+                    folder
+                            + " is a mount point or a symbolic link, so the data would leave its volume; nothing was changed."
+                            + " First put its files into a plain directory of that name, on a volume that contains all of version-2");
+        });
         return !(origin.directory().isFlat() && origin.directory().hasFolder());
     }
 
@@ -164,7 +162,7 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
             Path parent = path.resolveSibling("");
             if (!Files.isSameFile(parent, target.config().dataDir())
                     && !Files.isSameFile(parent, target.config().dataLogDir())) {
-                kept.add(new DirectoryReplacement(origin.directory(), false)
+                kept.add(new DirectoryMoves(origin.config())
                         .setAsideOutside(path, nowMillis)
                         .toString());
             }
@@ -202,11 +200,10 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
             out.println("start the server with plugin.storage=" + target.storage()
                     + (StorageOwnership.isStandard(target.storage()) ? ", or without that key" : ""));
         }
-        boolean isOutsideVersion2 =
-                target.directory().paths().stream().noneMatch(path -> path.endsWith(StoredData.APACHE_FOLDER));
+        boolean isOutsideVersion2 = target.directory().paths().stream().noneMatch(StoredData::isApacheFolder);
         if (isOutsideVersion2 && StorageOwnership.isStandard(origin.storage())) {
             out.println(
-                    "WARNING: " + origin.config().dataDir().resolve(StoredData.APACHE_FOLDER)
+                    "WARNING: " + StoredData.apacheFolder(origin.config().dataDir())
                             + " will no longer be updated, so backup jobs that copy it will not save the current data."
                             + " Switch them to zkTool.sh backup, and replace ZooKeeper's cleanup job with autopurge.purgeInterval=1");
         }

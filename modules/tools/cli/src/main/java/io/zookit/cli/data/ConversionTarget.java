@@ -7,11 +7,10 @@ import io.zookit.kernel.StartException;
 import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.StorageOwnership;
-import io.zookit.storagehost.StoredData;
 import io.zookit.storagehost.StoredExtent;
+import io.zookit.storagehost.layout.DirectoryInventory;
+import io.zookit.storagehost.layout.StorageOwnership;
+import io.zookit.storagehost.layout.StoredData;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,23 +19,19 @@ import java.util.Optional;
 record ConversionTarget(DataLocation origin, DataLocation target, boolean setAside, boolean flattens) {
     /** Checks each storage that has data there, other than the open source. */
     void requireReplaceable(Storage source) {
-
         target.requireFilesInPlace();
         boolean inPlace = origin.isBeside(target);
         if (inPlace && !flattens && origin.storage().equals(target.storage())) {
             throw new ToolException(
                     origin.text() + " already has the storage engine " + target.storage() + "; nothing was changed");
         }
-        StorageOwnership ownership = target.directory().ownership();
         StoredExtent own = StoredExtent.of(source);
         DirectoryInventory found = target.directory().scan();
         // Two storages in one folder have one lock, so only one can be opened.
         boolean shareFolder = inPlace
                 && !Collections.disjoint(
-                        found.pathsOf(StoredData.MAPDB).stream()
-                                .map(entry -> MapdbLayout.folderOf(StoredData.MAPDB, entry))
-                                .toList(),
-                        found.pathsOf(StoredData.FILES));
+                        found.copyOf(StoredData.MAPDB).folders(),
+                        found.copyOf(StoredData.FILES).entries());
         if (shareFolder && found.withData().containsAll(List.of(StoredData.MAPDB, StoredData.FILES))) {
             throw new ToolException(
                     target.text()
@@ -52,7 +47,7 @@ record ConversionTarget(DataLocation origin, DataLocation target, boolean setAsi
             if (!inPlace || !storage.equals(target.directory().formatOf(origin.storage(), source))) {
                 DataLocation other = new DataLocation(
                         storage + ":" + config.dataDir(), target.directory().withStorage(storage), config);
-                check(own, other, inPlace && ownership.exclusiveOwner().isEmpty());
+                check(own, other, inPlace && !found.isExclusive());
             }
         }
     }

@@ -5,7 +5,7 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.StoredData;
 import java.io.IOException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;

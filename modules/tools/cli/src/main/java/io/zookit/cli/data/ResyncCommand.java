@@ -21,7 +21,7 @@ import io.zookit.server.data.DirectoryStorageLocation;
 import io.zookit.server.data.IntegritySettings;
 import io.zookit.server.data.OpenData;
 import io.zookit.spi.ServerClock;
-import io.zookit.storagehost.LostLog;
+import io.zookit.storagehost.layout.LostLog;
 import io.zookit.wire.MemberRecord;
 import java.io.IOException;
 import java.nio.file.Files;

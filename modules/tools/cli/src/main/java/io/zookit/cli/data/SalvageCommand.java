@@ -7,7 +7,7 @@ import io.zookit.config.Mode;
 import io.zookit.model.Zxid;
 import io.zookit.server.data.CreatedFiles;
 import io.zookit.server.data.IntegritySettings;
-import io.zookit.storagehost.LostLog;
+import io.zookit.storagehost.layout.LostLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -9,8 +9,7 @@ import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.Directories;
-import io.zookit.storagehost.MapdbLayout;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.StoredData;
 import io.zookit.tree.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,12 +46,12 @@ record StoredFile(Path path, String storage, String folder) {
                 || magic.equals(APACHE_SNAPSHOT)
                 || magic.startsWith(GZIP)
                 || magic.equals(SNAPPY)) {
-            return new StoredFile(path, StoredData.FILES, StoredData.APACHE_FOLDER);
+            return new StoredFile(path, StoredData.FILES, StoredData.folderName(StoredData.FILES));
         }
-        if (MapdbLayout.hasOwnHeader(path).orElse(false)) {
-            return new StoredFile(path, StoredData.MAPDB, MapdbLayout.FOLDER);
+        if (StoredData.hasMapdbHeader(path).orElse(false)) {
+            return new StoredFile(path, StoredData.MAPDB, StoredData.folderName(StoredData.MAPDB));
         }
-        Optional<String> placeholder = MapdbLayout.describePlaceholder(path);
+        Optional<String> placeholder = StoredData.describePlaceholder(path);
         if (placeholder.isPresent()) {
             throw new ToolException(placeholder.get(), ExitCodes.FINDINGS);
         }

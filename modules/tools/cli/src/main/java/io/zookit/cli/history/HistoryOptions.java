@@ -24,10 +24,9 @@ import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storagehost.MapdbLayout;
 import io.zookit.storagehost.StorageAdapters;
-import io.zookit.storagehost.StorageOwnership;
-import io.zookit.storagehost.StoredData;
+import io.zookit.storagehost.layout.StorageOwnership;
+import io.zookit.storagehost.layout.StoredData;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -162,7 +161,7 @@ final class HistoryOptions {
 
         return DataLocation.parse(
                 directory != null && StoredData.isStandardFolder(directory)
-                        ? String.valueOf(MapdbLayout.entryOf(directory).getParent())
+                        ? String.valueOf(StoredData.entryOf(directory).getParent())
                         : text,
                 context);
     }

@@ -14,22 +14,18 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.server.data.OpenData;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storagehost.DirectoryInventory;
-import io.zookit.storagehost.StorageComparison;
 import io.zookit.storagehost.StoredExtent;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,15 +83,11 @@ final class StoragesOfOneServerTest {
 
     /** Returns the findings of the comparison for two formats: empty if this storage is the newest. */
     private List<String> refusals(String storage) {
-        DataLocation location = location(storage);
-        try (OpenData opened = location.read()) {
-            return new StorageComparison(
-                            location.config(),
-                            other -> location.directory().with(other).load(),
-                            id -> false)
-                    .newerThan(opened.storage());
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        try {
+            location(storage).directory().check(tools.pluginSource(), false, IllegalArgumentException::new);
+            return List.of();
+        } catch (IllegalArgumentException refusal) {
+            return refusal.getMessage().lines().toList();
         }
     }
 
@@ -111,7 +103,7 @@ final class StoragesOfOneServerTest {
     private void assertOnlyStorage(String storage) throws IOException {
         DataLocation location = DataLocation.parse(directory.toString(), tools);
         assertEquals(storage, location.storage());
-        assertEquals(Set.of(storage), DirectoryInventory.scan(location.config()).withData());
+        assertEquals(List.of(storage), location.directory().scan().withData());
         assertEquals(Optional.of(storage), location.directory().ownership().exclusiveOwner());
     }
 

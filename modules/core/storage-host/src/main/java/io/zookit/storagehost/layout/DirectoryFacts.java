@@ -1,0 +1,47 @@
+package io.zookit.storagehost.layout;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a server's directories show about the selected storage.
+ *
+ * @param apacheCopies ZooKeeper's files that a conversion has set aside, oldest first
+ * @param isGuardEmpty whether only the name of the guard exists, as after a job has archived {@code log.*} without recursion
+ * @param isLogLost see {@link LostLog#isLost}
+ */
+public record DirectoryFacts(
+        StoredCopy selected,
+        DirectoryInventory found,
+        Placement placement,
+        List<Path> apacheCopies,
+        boolean isGuardEmpty,
+        boolean isLogLost) {
+    /**
+     * Whether the files are partly moved.
+     *
+     * @param journal that of an interrupted replacement, beside which all other facts mean nothing
+     * @param misplacement the files that are not where their storage looks for them
+     */
+    public record Placement(Optional<ReplacementJournal> journal, Optional<Refusal> misplacement) {}
+
+    /** Returns the storage whose data an empty server would hide. */
+    public Optional<StoredCopy> hiddenCopy() {
+        return found.othersWithData(selected.storage()).stream()
+                .map(found::copyOf)
+                .filter(other -> other.isConverted()
+                        ? found.others(selected.storage()).size() == 1
+                        : StorageOwnership.isStandard(other.storage()))
+                .findFirst();
+    }
+
+    /** Returns false if the directories may have two copies of one history, as releases up to 1.1.0 left them after a conversion. */
+    public boolean namesShowCurrentCopy() {
+        // Those releases wrote neither an exclusive owner nor data of mapdb below version-2.
+        return found.isExclusive()
+                || found.copyOf(StoredData.MAPDB).dataFolders().stream()
+                        .map(StoredData::entryOf)
+                        .anyMatch(StoredData::isApacheFolder);
+    }
+}
