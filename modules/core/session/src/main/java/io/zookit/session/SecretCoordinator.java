@@ -154,7 +154,7 @@ public final class SecretCoordinator {
      * @param isEmpty whether the leader has no transaction
      */
     public boolean mayVerifyMembers(Members members, boolean isEmpty) {
-        boolean isNew = (isEmpty || isNewEnsemble(members)) && !members.hasLegacy() && !awaitsReport(members);
+        boolean isNew = !members.hasLegacy() && (isEmpty || isNewEnsemble(members)) && !awaitsReport(members);
         return isNew && quorumReports(members, _ -> true)
                 ? reports.values().stream().allMatch(Report::verifies)
                 : allReport(members, Report::verifies);
