@@ -157,7 +157,8 @@ final class ConditionalWrites {
         }
         List<Write> writes = new ArrayList<>();
         if (plan.action == Action.CREATE) {
-            writes.add(creation(plan, plan.version > 0 ? null : data));
+            // With a version, the data follows. The limits of a quota may be empty until then, but not null.
+            writes.add(creation(plan, plan.version > 0 ? new byte[0] : data));
         } else {
             Stat stat = plan.liveStat();
             if ((!isLarge(plan) || defersData(plan)) && features.checksCreation()) {
