@@ -202,14 +202,17 @@ use_class_path() {
   classpath="$first_jars$zookit_jars$other_jars${foreign_path:+:$foreign_path}"
   main=(-cp "${classpath#:}" io.zookit.cli.Main)
 }
-case "$1" in
+# A restore into a stopped server loads a storage plugin, and builds the whole tree.
+command="$1"
+[[ "$1" != restore || " $* " != *" --data"[=\ ]* ]] || command=convert
+case "$command" in
   # These commands process little data, or spend their time in system calls and compression, so they are faster without the optimizing compiler
   # and a concurrent collector. The first ones load no plugins, so they can run from the class path, which spares Java the resolution of modules.
   status | session | owner | top | slow | move-leader | drain | roll | takeover | member | reload | settings | backup | restore | help | -h | --help)
     add_tool_options
     user_sets_paths || use_class_path
     ;;
-  keys | plugin | resync | undelete | recover | export) add_tool_options ;;
+  keys | plugin | resync | prepare-member | undelete | recover | export) add_tool_options ;;
   *) add_compiler_workaround ;;
 esac
 # The operator's commands must not inherit the heap and the options of this tool's configuration.

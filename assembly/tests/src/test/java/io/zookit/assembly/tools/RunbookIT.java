@@ -24,6 +24,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RunbookIT {
     private static final int WRITE_PAUSE_MILLIS = 100;
     private static final int JOBS_PER_WRITE = 2;
+    private static final String ALL_DATA_LOST = "All data lost";
 
     @TempDir
     Path directory = Path.of("");
@@ -103,7 +105,37 @@ class RunbookIT {
         splitBrain();
         membership();
         majorityLostWithoutReconfiguration();
-        manual.assertRunbookWasRun(DiagnosticsIT.SECTIONS);
+        manual.assertRunbookWasRun(Stream.concat(DiagnosticsIT.SECTIONS.stream(), Stream.of(ALL_DATA_LOST))
+                .toList());
+    }
+
+    @Test
+    void aBackupIsRestoredAfterAllDataIsLost() throws Exception {
+        create("/saved", 1);
+        Path backup = ensemble.volume(3).resolve("saved.zkb");
+        ensemble.set("BACKUP", backup);
+        run("zkTool.sh backup $BACKUP", 3);
+        create("/later", 0);
+        for (int id : SecureEnsemble.IDS) {
+            ensemble.kill(id);
+        }
+        Files.move(ensemble.volume(2), directory.resolve("lost-2"));
+        run("zkServer-initialize.sh --configfile $CONFIG --myid $ID", 2);
+
+        String prepare = manual.next(ALL_DATA_LOST);
+        runOnVolume(prepare, 1);
+        run(prepare, 2);
+        runOnVolume("unset ZK_AUTH; " + manual.next(ALL_DATA_LOST), 3);
+        String start = manual.next(ALL_DATA_LOST);
+        for (int id : SecureEnsemble.IDS) {
+            run(start, id);
+        }
+        awaitStatus(0, "HEALTHY");
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            assertNotNull(client.zk().exists("/saved/0", false));
+            assertNull(client.zk().exists("/later", false));
+        }
+        Waiting.until(() -> !liveClient.zk().getState().isAlive(), () -> "the expiry of the old session");
     }
 
     /** Replaces the application. It keeps creating protected znodes, and runs a work queue. */

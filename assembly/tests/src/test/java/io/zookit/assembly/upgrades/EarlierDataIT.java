@@ -106,6 +106,14 @@ class EarlierDataIT {
                     .expect(0);
             assertContents(client.zk(), "/imported");
         }
+        Path offline = directory.resolve("offline");
+        Files.writeString(directory.resolve("offline.cfg"), "dataDir=" + offline.resolve("data") + "\n" + TTL);
+        ToolRun.tool(directory, Map.of(), "restore", "backup.zkb", "--data", "offline.cfg")
+                .expect(0);
+        try (Member server = Member.standalone(Distribution.built(), offline, TTL);
+                Client client = Client.connect(server)) {
+            assertContents(client.zk(), "/app");
+        }
     }
 
     /** The archive holds the same data with snapshots in format 2. */

@@ -43,7 +43,8 @@ public final class SecretCoordinator {
      * The state of one member.
      *
      * @param joined whether this is the member's first report since it has synchronized with the leader
-     * @param founder whether the member has the default configuration, had no data whenever it joined a leader, and has seen no legacy member
+     * @param founder whether the member has the default configuration, had no data or only that of an offline restore whenever it joined a
+     *     leader, and has seen no legacy member
      * @param stored whether the secret is durable
      * @param verifies whether the member has {@code quorum.verifyMembers}, and has a secret or is a founder
      */

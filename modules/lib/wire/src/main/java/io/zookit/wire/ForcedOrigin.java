@@ -2,8 +2,8 @@ package io.zookit.wire;
 
 /**
  * Encodes the origin (the cluster id in election votes) of an ensemble that {@code zkTool.sh force-quorum} created from
- * one member of another ensemble. The origin holds the first epoch of the new ensemble, so every member can recognize
- * data of the old ensemble by its zxid, even on a server that reports no origin.
+ * one member of another ensemble, or {@code restore --data} from a backup. The origin holds the first epoch of the new
+ * ensemble, so every member can recognize data of the old ensemble by its zxid, even on a server that reports no origin.
  *
  * <p>The layout is a 16-bit tag, 17 random bits and the 31-bit epoch. Other origins are hashes. Such a hash is mistaken
  * for this layout only if it has the tag and its low bits are an epoch that the ensemble has already reached.

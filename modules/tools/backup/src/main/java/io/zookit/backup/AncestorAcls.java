@@ -42,7 +42,8 @@ record AncestorAcls(String top, List<List<Acl>> acls) {
                 .toList();
     }
 
-    private List<Acl> aclOf(String path) {
+    /** Returns the saved ACL of an ancestor, or an empty one. */
+    List<Acl> aclOf(String path) {
         int depth = (int) path.chars().filter(character -> character == '/').count();
         return (top.startsWith(path + "/") && depth <= acls.size()) ? acls.get(depth - 1) : List.of();
     }

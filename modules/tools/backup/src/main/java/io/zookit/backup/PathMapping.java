@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.model.RestorePaths;
 import io.zookit.model.ZnodePath;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,17 +22,22 @@ record PathMapping(String savedRoot, String targetRoot, String selectedRoot, boo
      * @throws BackupException if a path is invalid, reserved or not in the backup
      */
     static PathMapping of(Header header, RestoreOptions options, ConnectionSettings target) {
+        return of(header, options, target::toServer);
+    }
+
+    /** @param toServer prepends the chroot of the target to a path */
+    static PathMapping of(Header header, RestoreOptions options, UnaryOperator<String> toServer) {
         String targetRoot = checked(options.place() == null ? header.top() : options.place());
         String selectedRoot = checked(options.only() == null ? header.top() : options.only());
         if (!ZnodePath.isWithin(selectedRoot, header.top())) {
             throw new BackupException(selectedRoot + " is not in the backup, which begins at " + header.top());
         }
-        if (RestorePaths.isReserved(target.toServer(targetRoot))) {
+        if (RestorePaths.isReserved(toServer.apply(targetRoot))) {
             throw new BackupException(targetRoot + ": paths below " + RestorePaths.ROOT + " are reserved");
         }
         boolean whole = ConnectionSettings.chrootOf(header.source()).isEmpty()
                 && header.top().equals(ZnodePath.ROOT);
-        boolean restoresToRoot = target.isWholeTree() && targetRoot.equals(ZnodePath.ROOT);
+        boolean restoresToRoot = toServer.apply(targetRoot).equals(ZnodePath.ROOT);
         return new PathMapping(header.top(), targetRoot, selectedRoot, whole, whole && restoresToRoot);
     }
 

@@ -64,16 +64,13 @@ public final class Restore {
      */
     public RestoreSummary run(Path file, RestoreOptions options) throws IOException {
         BackupSummary summary = BackupReader.verify(file);
-        List<String> formatWarnings = new ArrayList<>();
+        List<String> formatWarnings;
         PathMapping mapping;
         AncestorAcls ancestors;
         SavedZnode top;
         try (BackupReader reader = BackupReader.open(file)) {
             mapping = PathMapping.of(reader.header(), options, connection);
-            if (!reader.hasVersions() && options.versionMargin() > 0) {
-                formatWarnings.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
-                        + " from versions may repeat.");
-            }
+            formatWarnings = formatWarnings(reader, options);
             ancestors = reader.header().ancestors();
             top = reader.next();
             if (top == null
@@ -117,6 +114,13 @@ public final class Restore {
                 "The znodes written so far remain. " + REPEAT,
                 session -> new Run(file, options, mapping, session)
                         .restore(summary, missing, formatWarnings, lostMargins, epoch.reachedEpoch()));
+    }
+
+    static List<String> formatWarnings(BackupReader reader, RestoreOptions options) {
+        return reader.hasVersions() || options.versionMargin() == 0
+                ? List.of()
+                : List.of("This backup is in format 1, which has no data versions. Numbers that clients derive"
+                        + " from versions may repeat.");
     }
 
     /** Refuses ancestors that would expose the subtree, or whose ACLs would keep this session from restoring it. */

@@ -54,6 +54,7 @@ final class CommandGroups implements IHelpSectionRenderer {
                             "set-members",
                             "stored-membership",
                             "resync",
+                            "prepare-member",
                             "allow-vote",
                             "force-quorum",
                             "salvage")));

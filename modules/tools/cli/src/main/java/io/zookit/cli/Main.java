@@ -4,6 +4,7 @@ import io.zookit.backup.BackupException;
 import io.zookit.backup.DamagedBackupException;
 import io.zookit.cli.backup.BackupCommand;
 import io.zookit.cli.backup.BackupFile;
+import io.zookit.cli.backup.PrepareMemberCommand;
 import io.zookit.cli.backup.PurgeCommand;
 import io.zookit.cli.backup.RestoreCommand;
 import io.zookit.cli.common.ExitCodes;
@@ -116,6 +117,7 @@ public final class Main implements ToolContext {
             MembersCommand.class,
             SetMembersCommand.class,
             ResyncCommand.class,
+            PrepareMemberCommand.class,
             AllowVoteCommand.class,
             ForceQuorumCommand.class,
             SalvageCommand.class,

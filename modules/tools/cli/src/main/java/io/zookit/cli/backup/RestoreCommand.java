@@ -5,6 +5,7 @@ import io.zookit.backup.Restore;
 import io.zookit.backup.RestoreOptions;
 import io.zookit.backup.RestoreSummary;
 import io.zookit.cli.common.Converters;
+import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
@@ -13,6 +14,7 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -21,16 +23,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Restores a backup to a running ensemble. */
+/** Restores a backup to a running ensemble, or with {@link OfflineRestore} to a stopped server. */
 @Command(
         name = "restore",
         description =
-                "Write the znodes of a backup to a running ensemble. Nothing that exists is changed without --overwrite.",
+                "Write a backup to a running ensemble, or with --data to a stopped server. Existing data is changed only on request.",
         footer = {
             "Missing ancestors get their saved ACLs, and existing ones keep theirs. If the backup's user could not read the ACL of a missing"
                     + " ancestor of a protected subtree, create that ancestor first. To restore the data and ACL of / into an ensemble that"
                     + " has other znodes or a restricted root, pass --overwrite.",
-            "The exit code is 1 if the result is incomplete, and 3 for a corrupt file, a path for --only that the file lacks, or existing znodes."
+            "With --data, restore an ensemble on one member only, and run prepare-member on the others. Repeat an interrupted command.",
+            "The exit code is 1 if the result is incomplete, and 3 for a corrupt file, a path for --only that the file lacks, or existing data."
         },
         mixinStandardHelpOptions = true)
 public final class RestoreCommand extends ToolCommand {
@@ -39,6 +42,15 @@ public final class RestoreCommand extends ToolCommand {
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for standard input.")
     private Path file = Path.of("");
+
+    @Option(
+            names = "--data",
+            paramLabel = "CONFIG",
+            description = "Make the backup the data of the stopped server with this zoo.cfg. Needs no credentials.")
+    private @Nullable Path data;
+
+    @Option(names = "--set-aside", description = "With --data: move any existing data to data.until-TIME.")
+    private boolean setAside;
 
     @Option(
             names = "--path",
@@ -105,6 +117,12 @@ public final class RestoreCommand extends ToolCommand {
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
+        if (data != null) {
+            return restoreOffline(data, options);
+        }
+        if (setAside) {
+            throw invalid("--set-aside requires --data. A running ensemble needs --overwrite");
+        }
         ConnectionSettings connection = server.connection(context.properties(), line);
         if (server.option().isEmpty()) {
             line.getErr().println("Restoring to " + connection.servers() + ".");
@@ -132,5 +150,21 @@ public final class RestoreCommand extends ToolCommand {
         }
         line.getErr().flush();
         return (summary.notes().isEmpty() && summary.marginsApplied()) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+    }
+
+    private int restoreOffline(Path config, RestoreOptions options) {
+        if (overwriting || server.option().isPresent() || (epochMargin != null && epochMargin == 0)) {
+            throw invalid(
+                    "--data excludes --server, --epoch-margin 0 and --overwrite. To replace data, use --set-aside");
+        }
+        if (!Files.isRegularFile(config)) {
+            throw invalid(config + " is not a file. Specify the server's zoo.cfg");
+        }
+        DataLocation place = DataLocation.parse(config.toString(), context());
+        try (BackupFile source = BackupFile.toRead(file, context())) {
+            return new OfflineRestore(place, options, setAside, out()).run(source.path());
+        } catch (IOException failure) {
+            throw new ToolException("Cannot restore " + file + ": " + failure);
+        }
     }
 }

@@ -22,6 +22,18 @@ public final class ConfiguredLines {
         return MembershipText.parse(text(config).replace(" ", ""));
     }
 
+    /** Returns the id of the server, or fails with the remedy. */
+    public static long serverId(Config config) {
+        return config.serverId()
+                .orElseThrow(() -> new ToolException("Cannot read the server id from " + config.myidFile()
+                        + ". Write it to that file, and make the file readable."));
+    }
+
+    /** Returns whether a configuration lists its own server as a voter. */
+    public static boolean isVoter(Config config) {
+        return parse(config).voters().contains(serverId(config));
+    }
+
     /** Returns the version in the name of the dynamic file, or 0. */
     public static long version(Config config) {
         return config.entries().stream()

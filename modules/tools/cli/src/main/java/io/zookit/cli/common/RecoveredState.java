@@ -121,10 +121,20 @@ public final class RecoveredState {
             boolean withDigest,
             @Nullable BiFunction<String, PersistedStat, PersistedStat> stats) {
         sessions.forEach(writer::session);
+        writeTree(tree, writer, progress, stats);
+        writer.end(withDigest ? tree.digest() : null);
+    }
+
+    /** Writes the znodes of any tree as {@link #writeTo} does. The caller ends the snapshot. */
+    public static void writeTree(
+            DataTree tree,
+            SnapshotWriter writer,
+            Progress progress,
+            @Nullable BiFunction<String, PersistedStat, PersistedStat> stats) {
         // The salt of this tree is not secret, so a server must not adopt it.
         BlockEncoder blocks = writer.acceptsBlocks() ? new BlockEncoder(0, writer::block) : null;
         BlockContent target = blocks == null ? writer::node : blocks;
-        forEachZnode(new BlockContent() {
+        walk(tree, new BlockContent() {
             @Override
             public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
                 target.node(path, data, acl, stats == null ? stat : stats.apply(path, stat));
@@ -146,11 +156,14 @@ public final class RecoveredState {
         if (blocks != null) {
             blocks.flush();
         }
-        writer.end(withDigest ? tree.digest() : null);
     }
 
     /** Passes on all znodes, with parents before their children. */
     public void forEachZnode(BlockContent target) {
+        walk(tree, target);
+    }
+
+    private static void walk(DataTree tree, BlockContent target) {
         SnapshotWalk walk = tree.startWalk(NodeCapture.into(target));
         boolean complete = false;
         while (!complete) {

@@ -5,9 +5,9 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.Progress;
 import io.zookit.cli.common.RecoveredState;
+import io.zookit.cli.common.StatMargins;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
-import io.zookit.model.RestorePaths;
 import io.zookit.model.Zxid;
 import io.zookit.server.data.DataReplacement;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -81,11 +81,7 @@ abstract class RebuildCommand extends ToolCommand {
 
     /** Returns the epoch of the new data. */
     final int epochAfter(ReadableData data) {
-        long epoch = data.epoch() + epochMargin;
-        if (epoch > RestorePaths.EPOCH_MAX) {
-            throw invalid("The epoch would exceed " + RestorePaths.EPOCH_MAX + ". Use a lower --epoch-margin");
-        }
-        return (int) epoch;
+        return StatMargins.raiseEpoch(data.epoch(), epochMargin);
     }
 
     /** Prints what is kept and what is lost. */
@@ -118,11 +114,7 @@ abstract class RebuildCommand extends ToolCommand {
         StatMargins margins = new StatMargins(versionMargin, counterMargin);
         data.state().closeSessions(Zxid.of(epoch, 1), nowMillis);
         replace(place, data, Zxid.of(epoch, 1), values, margins, nowMillis);
-        if (margins.tooHigh() > 0) {
-            out().println("Warning: " + margins.tooHigh()
-                    + " versions or counters are too high to add the margin, and may repeat.");
-        }
-        return margins.tooHigh() > 0 ? ExitCodes.FINDINGS : ExitCodes.NORMAL;
+        return margins.report(out()) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 
     /** Writes the readable state as one snapshot, and only then sets the old data aside. An interrupted command can thus be repeated. */

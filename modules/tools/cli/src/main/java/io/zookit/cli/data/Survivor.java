@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record Survivor(ServerLine self, List<ServerLine> others) {
 
     static Survivor read(Config config, ReadableData data) {
-        long id = serverId(config);
+        long id = ConfiguredLines.serverId(config);
         String configured = ConfiguredLines.text(config).replace(" ", "");
         ServerLine self = lines(configured)
                 .filter(line -> line.id() == id)
@@ -50,12 +50,6 @@ record Survivor(ServerLine self, List<ServerLine> others) {
                 .distinct()
                 .toList();
         return new Survivor(self, others);
-    }
-
-    private static long serverId(Config config) {
-        return config.serverId()
-                .orElseThrow(() -> new ToolException("Cannot read the server id from " + config.myidFile()
-                        + ". Write it to that file, and make the file readable."));
     }
 
     static Stream<ServerLine> lines(String members) {

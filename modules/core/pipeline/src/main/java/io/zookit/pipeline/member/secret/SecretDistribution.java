@@ -1,6 +1,7 @@
 package io.zookit.pipeline.member.secret;
 
 import io.zookit.health.PasswordStatus;
+import io.zookit.model.ZnodePath;
 import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberChannel;
@@ -11,6 +12,7 @@ import io.zookit.session.SecretCoordinator.Report;
 import io.zookit.session.SecretUse;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.MemberReport;
+import io.zookit.tree.Znode;
 import io.zookit.wire.WireFormatException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +75,7 @@ public final class SecretDistribution {
         leader.roleStarted();
         rollback.roleStarted();
         passwords.roleStarted();
-        founder = founder && server.state().tree().lastZxid() == 0;
+        founder = founder && isHistoryNew();
         undecided = false;
         EnsembleSecret before = passwords.secret();
         if (!channel.leaderAccepts(SecretMessages.TYPE)) {
@@ -95,6 +97,12 @@ public final class SecretDistribution {
 
     public MemberVerification verification() {
         return verification;
+    }
+
+    /** Returns whether no transaction has followed the creation of {@code /zookeeper}, which has zxid 0 or that of an offline restore. */
+    private boolean isHistoryNew() {
+        Znode system = server.state().tree().find(ZnodePath.ZOOKEEPER);
+        return system != null && system.czxid() == server.state().tree().lastZxid();
     }
 
     private void onReports(List<MemberReport> reports) {
