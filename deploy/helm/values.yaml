@@ -104,7 +104,13 @@ backup:
   extraVolumes: []
   extraVolumeMounts: []
 
-# The pods of the size check and of backups. They use the servers' nodeSelector, tolerations, node affinity and priority class.
+# While file is set, the servers are stopped, and each upgrade restores that backup from the destination above to their volumes.
+restore:
+  file: ""
+  # Options of zkTool.sh restore. With --set-aside, every server's existing data is moved aside.
+  options: []
+
+# The pods of the size check, of backups and of restores. They use the servers' nodeSelector, tolerations, node affinity and priority class.
 jobs:
   # If empty, the resources of the servers.
   resources: {}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Usage: member.sh {start|leave|check SIZE|restore [OPTION]...}
+# Usage: member.sh {start|leave|check SIZE|restore [OPTION]...|load TIME FILE [OPTION]...}
 #
 # One member of an ensemble whose size changes: what the pods of the Helm chart run. A pod NAME-2 is the member with the third number.
 #
@@ -8,6 +8,8 @@
 #   member.sh leave         before the end: a member that does not come back leaves the ensemble, a leader hands over
 #   member.sh check SIZE    whether the ensemble can be changed to this size; prints the quorum after each step. Exit code 1 when it cannot
 #   member.sh restore [OPTION]...   restores the backup on standard input as the user super; see zkTool.sh help restore
+#   member.sh load TIME FILE [OPTION]...   while all pods are stopped: restores a backup to the volume of the first one, or prepares that of
+#                           another one. Does nothing if the volume has completed a request of this Unix time, or a later one
 #
 #   ZOO_MEMBER_CONFIG       a directory with zoo.cfg, without server.N entries, and with the file members, the size of the ensemble
 #   ZOO_INITIAL_ZNODES      an export file for a new ensemble (znodes.jsonl in that directory, if it exists)
@@ -186,6 +188,39 @@ write_configuration() {
   done
 }
 
+write_id() {
+  if [ ! -f "$data/myid" ]; then
+    echo "$id" > "$data/myid"
+  elif [ "$(tr -d '[:space:]' < "$data/myid")" != "$id" ]; then
+    echo "$data belongs to server $(< "$data/myid"), but $name is server $id: set ZOO_MEMBER_FIRST_ID to the number of the first server" >&2
+    exit 2
+  fi
+}
+
+load() {
+  local record="$data/restore-request" command=(prepare-member) code=0
+  umask 077
+  refuse_another_place
+  if [ -s "$record" ] && [ "$(< "$record")" -ge "$1" ]; then
+    echo "The volume of $name has already completed this restore, or a later one; nothing was changed"
+    return 0
+  fi
+  mkdir -p "$ZOOCFGDIR" "$data"
+  super_password > "$password_file"
+  generate_configuration
+  write_id
+  umask 022
+  [[ " ${*:3} " != *" --set-aside "* ]] || command+=(--set-aside)
+  [ "$ordinal" != 0 ] || command=(restore "${@:2}" --data)
+  "$bin/zkTool.sh" "${command[@]}" "$ZOOCFGDIR/zoo.cfg" || code=$?
+  # With 1, the data may have been replaced too.
+  if [ "$code" -le 1 ]; then
+    echo "$1" > "$record"
+    sync "$record"
+  fi
+  return "$code"
+}
+
 start() {
   umask 077
   refuse_another_place
@@ -194,12 +229,7 @@ start() {
   await_others
   generate_configuration
   exempt_superuser
-  if [ ! -f "$data/myid" ]; then
-    echo "$id" > "$data/myid"
-  elif [ "$(tr -d '[:space:]' < "$data/myid")" != "$id" ]; then
-    echo "$data belongs to server $(< "$data/myid"), but $name is server $id: set ZOO_MEMBER_FIRST_ID to the number of the first server" >&2
-    exit 2
-  fi
+  write_id
   restore_log_directory
   umask 022
   [ ! -e "$ZOO_MEMBER_CONFIG/znodes.jsonl" ] || : "${ZOO_INITIAL_ZNODES:=$ZOO_MEMBER_CONFIG/znodes.jsonl}"
@@ -443,9 +473,9 @@ check() {
 case "${1:-}" in
   start | leave) "$1" ;;
   check) check "$2" ;;
-  restore) restore "${@:2}" ;;
+  restore | load) "$@" ;;
   *)
-    echo "Usage: $0 {start|leave|check SIZE|restore [OPTION]...}" >&2
+    echo "Usage: $0 {start|leave|check SIZE|restore [OPTION]...|load TIME FILE [OPTION]...}" >&2
     exit 2
     ;;
 esac

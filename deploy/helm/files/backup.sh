@@ -4,6 +4,7 @@
 #   backup.sh take SERVERS            writes a backup to $TMPDIR, and verifies it; logs in with $ZK_AUTH, or else with $ZOO_SUPER_PASSWORD
 #   backup.sh volume DIRECTORY        stores that backup in a directory
 #   backup.sh rclone REMOTE:PATH      stores it with rclone
+#   backup.sh fetch REMOTE:PATH NAME  copies a stored backup to $TMPDIR, for the restore job
 #
 # The stored file is named $BACKUP_PREFIX-TIME.zkb. Once it is complete, all but the newest $BACKUP_KEEP files of this form are deleted.
 # An ensemble that has lost its data must not displace its own backups. So an empty backup is named $BACKUP_PREFIX-empty.zkb and deletes nothing, and
@@ -105,11 +106,15 @@ keep_if_lost() {
   fi
 }
 
-store() {
-  case "$2" in
-    *[:/]) target="$2" ;;
-    *) target="$2/" ;;
+select_target() {
+  case "$1" in
+    *[:/]) target="$1" ;;
+    *) target="$1/" ;;
   esac
+}
+
+store() {
+  select_target "$2"
   name="$BACKUP_PREFIX-$(date -u +%Y%m%dT%H%M%SZ).zkb"
   [ ! -e "$staged.empty" ] || name="$BACKUP_PREFIX-empty.zkb"
   "${1}_put" "$name"
@@ -132,8 +137,13 @@ case "$#:${1:-}" in
     trim_remote_settings
     store "$@"
     ;;
+  3:fetch)
+    trim_remote_settings
+    select_target "$2"
+    rclone copyto "$target$3" "$staged"
+    ;;
   *)
-    echo "Usage: $0 {take SERVERS|volume DIRECTORY|rclone REMOTE:PATH}" >&2
+    echo "Usage: $0 {take SERVERS|volume DIRECTORY|rclone REMOTE:PATH|fetch REMOTE:PATH NAME}" >&2
     exit 2
     ;;
 esac

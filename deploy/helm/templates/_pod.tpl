@@ -2,6 +2,22 @@
 {{ .Values.image.repository }}:{{ include "zookit.text" .Values.image.tag }}
 {{- end -}}
 
+{{- define "zookit.rcloneImage" -}}
+{{ default "docker.io/rclone/rclone:1.76.0" .Values.backup.rclone.image }}
+{{- end -}}
+
+{{/* The specification of a server's PersistentVolumeClaim. */}}
+{{- define "zookit.claim" -}}
+accessModes:
+  {{- toYaml .Values.persistence.accessModes | nindent 2 }}
+{{- with .Values.persistence.storageClass }}
+storageClassName: {{ . | quote }}
+{{- end }}
+resources:
+  requests:
+    storage: {{ .Values.persistence.size | quote }}
+{{- end -}}
+
 {{- define "zookit.pullSecrets" -}}
 {{- if .Values.image.pullSecrets -}}
 imagePullSecrets:

@@ -84,7 +84,7 @@ spec:
               image: {{ include "zookit.image" . | quote }}
               command: [sh, /scripts/backup.sh, volume, /backups]
               {{- else }}
-              image: {{ default "docker.io/rclone/rclone:1.76.0" $rclone.image | quote }}
+              image: {{ include "zookit.rcloneImage" . | quote }}
               command: [sh, /scripts/backup.sh, rclone, {{ $rclone.destination | quote }}]
               envFrom:
                 - secretRef:

@@ -13,7 +13,7 @@ metadata:
     zookit/pod-template: {{ $checksum | quote }}
 spec:
   serviceName: {{ include "zookit.headless" . | quote }}
-  replicas: {{ .Values.replicas }}
+  replicas: {{ if (.Values.restore).file }}0{{ else }}{{ .Values.replicas }}{{ end }}
   # One after the other would wait for ever: the first is ready only with the second.
   podManagementPolicy: Parallel
   selector:
@@ -26,12 +26,5 @@ spec:
     - metadata:
         name: {{ .Values.persistence.name | quote }}
       spec:
-        accessModes:
-          {{- toYaml .Values.persistence.accessModes | nindent 10 }}
-        {{- with .Values.persistence.storageClass }}
-        storageClassName: {{ . | quote }}
-        {{- end }}
-        resources:
-          requests:
-            storage: {{ .Values.persistence.size | quote }}
+        {{- include "zookit.claim" . | nindent 8 }}
   {{- end }}
