@@ -355,7 +355,6 @@ public final class Planner {
             Plan plan = dataPlans.keepMember(id);
             plans.add(
                     members.get(id).report().waitsFor(CONFLICT_WITH_LEADER)
-                                    && !RunningMembers.hasForked(members.get(id))
                             ? plan.withNote(
                                     "Choose this if each member was restored from its own volume snapshot or copy, and this one is the newest.")
                             : plan);

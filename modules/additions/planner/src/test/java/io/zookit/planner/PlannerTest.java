@@ -309,7 +309,7 @@ class PlannerTest {
     @ValueSource(ints = {5, 10, 1_000})
     void conflictingHistoriesAreEqualChoicesWhateverTheirSize(int znodes) {
         serving(2, 5, 2, 3);
-        waiting(1, CONFLICT_WITH_LEADER).set("znodes", znodes);
+        waiting(1, CONFLICT_WITH_LEADER).set("znodes", znodes).set("fork", Fork.CONFLICT);
         assertPlans("stop 1, resync 1, start 1; keeps 2", "stop 23, move_data 23, start 23; keeps 1");
         for (Plan plan : plans()) {
             assertEquals(true, plan.fields().get("choice"));
