@@ -93,7 +93,7 @@ backup:
     destination: ""
     # A Secret with the environment variables that define the remote, such as RCLONE_CONFIG_STORE_TYPE.
     secret: ""
-    image: docker.io/rclone/rclone:1.76.0
+    image: docker.io/rclone/rclone:1.76.1
   # For credentials that the cloud provider assigns to a service account.
   serviceAccountName: ""
   # The connect string. The default is NAME.NAMESPACE.svc, with TLS if tls.clients.secret is set.

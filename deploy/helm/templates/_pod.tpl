@@ -3,7 +3,7 @@
 {{- end -}}
 
 {{- define "zookit.rcloneImage" -}}
-{{ default "docker.io/rclone/rclone:1.76.0" .Values.backup.rclone.image }}
+{{ default "docker.io/rclone/rclone:1.76.1" .Values.backup.rclone.image }}
 {{- end -}}
 
 {{/* The specification of a server's PersistentVolumeClaim. */}}
