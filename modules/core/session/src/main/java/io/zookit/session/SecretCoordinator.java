@@ -156,7 +156,7 @@ public final class SecretCoordinator {
      */
     public boolean mayVerifyMembers(Members members, boolean isEmpty) {
         boolean isNew = !members.hasLegacy() && (isEmpty || isNewEnsemble(members)) && !awaitsReport(members);
-        return isNew && quorumReports(members, _ -> true)
+        return (isNew && quorumReports(members, _ -> true))
                 ? reports.values().stream().allMatch(Report::verifies)
                 : allReport(members, Report::verifies);
     }
