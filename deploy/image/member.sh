@@ -4,7 +4,7 @@
 # One member of an ensemble whose size changes: what the pods of the Helm chart run. A pod NAME-2 is the member with the third number.
 #
 #   member.sh start         writes the configuration and becomes the server; a member that is new to the ensemble joins it.
-#                           While it leads, it removes the members of pods that were scaled away without leaving
+#                           While it leads, it admits new pods, and removes the members of pods that were scaled away without leaving
 #   member.sh leave         before the end: a member that does not come back leaves the ensemble, a leader hands over
 #   member.sh check SIZE    whether the ensemble can be changed to this size; prints the quorum after each step. Exit code 1 when it cannot
 #   member.sh restore [OPTION]...   restores the backup on standard input as the user super; see zkTool.sh help restore
@@ -241,7 +241,7 @@ start() {
       trap 'rm -f "$joining"' EXIT
       join
     ) &
-    remove_departed_members &
+    supervise_members &
   else
     end_when_others_come &
   fi
@@ -384,12 +384,27 @@ last_member() {
   done | sort -n | tail -n 1
 }
 
+# If the ensemble protects data, a new pod waits without data. It cannot add itself, because its superuser may be valid only on its own server. A
+# reconfiguration with an impossible version changes nothing, but lets the pod prove its membership at its address.
+admit_new_pods() {
+  local waiting place response
+  for waiting in $(ask memb | sed -n 's/^outsider\.\([0-9]\{1,9\}\)=unlisted$/\1/p'); do
+    place=$((waiting - first))
+    if [ "$place" -ge 0 ] && [ "$(standing "$place")" = member ]; then
+      echo "server $waiting waits without data; admitting it"
+      response="$(shell reconfig -v 7fffffffffffffff -add "$(line "$place" participant)" 2>&1)" || true
+      [[ "$response" == *"version No is not valid"* ]] || echo "server $waiting could not be admitted; retrying: $response" >&2
+    fi
+  done
+}
+
 # A container that is not running gets no preStop hook, so it cannot leave. In Kubernetes only the StatefulSet determines the size, because the
 # ConfigMap is updated late, and never after kubectl scale.
-remove_departed_members() {
+supervise_members() {
   local server="$$" last size warned=""
   while sleep 5 && kill -0 "$server" 2> /dev/null && [ ! -e "$leaving" ]; do
     [ "$(mode)" = leader ] || continue
+    admit_new_pods
     last="$(last_member)"
     if [ -z "$last" ] || [ "$last" = "$ordinal" ] || ready "$last"; then
       continue

@@ -117,6 +117,9 @@ await_synchronization() {
   until [ "$directory/data/shadow-record" -nt "$pid_file" ]; do
     if ! is_running; then
       echo "The shadow has exited. If it ran out of memory, raise ZK_SERVER_HEAP. Its log ends with:"
+    elif grep -h -m 1 not_admitted "$ZOO_LOG_DIR"/*.out; then
+      echo "The shadow has not synchronized, and keeps waiting."
+      return 1
     elif [ "$SECONDS" -ge "$deadline" ]; then
       echo "The shadow has not synchronized yet, and keeps trying. Its log ends with:"
     else

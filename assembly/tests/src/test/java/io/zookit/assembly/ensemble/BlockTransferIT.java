@@ -30,7 +30,8 @@ class BlockTransferIT {
         String masterPort = "observerMasterPort=" + Ports.free();
         try (Ensemble ensemble = Ensemble.of(directory, OURS, OURS, OURS, OURS, APACHE)
                 .observer(4)
-                .observer(5)) {
+                .observer(5)
+                .with("quorum.verifyMembers=false")) {
             ensemble.start(1, "plugin.storage=files");
             ensemble.start(2, "snapCount=100");
             ensemble.awaitAll();

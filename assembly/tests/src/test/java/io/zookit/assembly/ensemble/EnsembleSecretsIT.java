@@ -12,6 +12,7 @@ import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.Znodes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,6 +141,7 @@ class EnsembleSecretsIT {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).startAll()) {
             try (Client client = Client.connect(ensemble.connectString(), LONG_MILLIS)) {
                 long session = client.zk().getSessionId();
+                Znodes.protect(client.zk());
                 for (String use : List.of("accept", "issue", "require")) {
                     for (Member restarted : ensemble.members()) {
                         restarted.end();

@@ -36,6 +36,7 @@ class ObserverMasterIT {
         String port = "observerMasterPort=" + Ports.free();
         try (Ensemble ensemble =
                 Ensemble.of(directory, master, leader, observer).observer(OBSERVER)) {
+            ensemble.with("quorum.verifyMembers=" + (observer == Member.Kind.OURS));
             ensemble.start(MASTER, port);
             ensemble.start(LEADER);
             ensemble.awaitAll();

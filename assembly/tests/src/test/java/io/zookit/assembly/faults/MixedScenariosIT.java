@@ -46,6 +46,7 @@ class MixedScenariosIT {
     void apacheAndZookitLeadAndFollowWithoutDataLoss(Software majority, Software minority, TestInfo test)
             throws Exception {
         FaultSuite.runScenario(test, FaultSchedule.of(majority, majority, minority), run -> {
+            run.ensemble().with("quorum.verifyMembers=false");
             run.startMembers();
             Ensemble ensemble = run.ensemble().filled("/everything", 100);
             run.startClients();

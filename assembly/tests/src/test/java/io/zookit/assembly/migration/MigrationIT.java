@@ -44,7 +44,7 @@ class MigrationIT {
     void rollingRestartMigratesFromApacheAndBack(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)
                         .ofVersion(version)
-                        .with("snapCount=1000")
+                        .with("snapCount=1000", "quorum.verifyMembers=false")
                         .startAll()
                         .filled("/everything", 200);
                 Ledger ledger = Ledger.start(ensemble.connectString(), CLIENTS);

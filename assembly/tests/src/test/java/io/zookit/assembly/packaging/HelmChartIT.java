@@ -310,6 +310,8 @@ class HelmChartIT {
                 pod.awaitMode("Mode: leader", "Mode: follower");
             }
 
+            // The new pods must now be admitted.
+            pods.get(0).client("create", "/protected", "yes", "ip:10.0.0.1:cdrwa");
             assertTrue(check(hosts, five).contains("after this step the quorum is 3 of 5 servers"));
             Pod.configure(directory, five);
             pods.get(3).start();

@@ -153,7 +153,11 @@ class DeployedPluginsIT {
         shell("zkCluster.sh start --servers 2 --gateway-port 2190").expect(0);
         assertLoginAndPolicy("export ZK_SERVER=127.0.0.1:2190");
 
-        shell("zkShadow.sh start 127.0.0.1:2181").expect(0);
+        shell("zkShadow.sh start 127.0.0.1:2181").expect(1, "A shadow needs quorum.verifyMembers=false");
+        shell(
+                        "for f in run/cluster/*/zoo.cfg; do echo quorum.verifyMembers=false >> $f; zkTool.sh reload --config $f; done")
+                .expect(0);
+        shell("zkShadow.sh stop; zkShadow.sh start").expect(0);
         shell("ZK_AUTH=badge:open-sesame zkCli.sh -server 127.0.0.1:12181 get /allowed")
                 .expect(0, PLAINTEXT);
         shell("zkCli.sh -server 127.0.0.1:12181 get /allowed").expect(1, "Insufficient permission");

@@ -42,6 +42,10 @@ final class ConfigurationTemplate {
         }
     }
 
+    void enforceAcls() {
+        common.replaceAll(line -> line.equals("skipACL=yes") ? ProductionSecurity.SUPERUSER_LINE : line);
+    }
+
     /** Returns the lines of {@code conf/zoo_production.cfg}. The checks also need {@code conf}. */
     private static List<String> productionLines(ProductionSecurity security) throws IOException {
         List<String> lines = new ArrayList<>(security.lines());

@@ -1,9 +1,12 @@
 package io.zookit.assembly.procedures;
 
 import io.zookit.assembly.fixture.Application;
+import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.ProductionSecurity;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.Znodes;
 import io.zookit.assembly.procedures.Procedure.Action;
 import io.zookit.assembly.procedures.Procedure.Option;
 import io.zookit.wire.WaitReason;
@@ -88,6 +91,30 @@ final class Deployment implements AutoCloseable {
             host(id).setTemplate(layout);
             host(id).generateConfiguration();
         }
+    }
+
+    /** Makes the application write protected znodes, so that servers must prove their membership. Call before any configuration is generated. */
+    void protectData() {
+        template.enforceAcls();
+        application.setAcl(Znodes.PROTECTED);
+        ensemble.members().forEach(Member::runToolsAsSuperuser);
+    }
+
+    /** Makes running Zookit members admit the servers of a layout. */
+    void reload(Collection<Integer> ids, Layout layout) throws Exception {
+        for (int id : isReference() ? List.<Integer>of() : ids) {
+            host(id).member().protectConfiguration(false);
+            configure(List.of(id), layout);
+            host(id).runTool(
+                            "reload",
+                            "--config",
+                            host(id).member().configuration().toString())
+                    .expect(1, "needs a restart: server.");
+        }
+    }
+
+    List<String> serverLines(Layout layout) {
+        return template.serverLines(layout);
     }
 
     void protectConfigurations(boolean readOnly) {
@@ -205,8 +232,10 @@ final class Deployment implements AutoCloseable {
         Waiting.within(OPERATOR_TIMEOUT, () -> {
             try {
                 List<String> lines = template.serverLines(layout);
-                Application.inSession(
-                        ensemble.awaitLeader(), session -> session.reconfigure(null, null, lines, -1, null));
+                Application.inSession(ensemble.awaitLeader(), session -> {
+                    session.addAuthInfo("digest", Client.bytes(ProductionSecurity.SUPERUSER));
+                    session.reconfigure(null, null, lines, -1, null);
+                });
                 return true;
             } catch (KeeperException failure) {
                 failedReconfigurations.add(failure.code().name());

@@ -139,6 +139,7 @@ class DisasterPlansIT {
     private static void check(Trial trial, Deployment deployment, List<Socket> sockets, StringJoiner report)
             throws Exception {
         Layout layout = Layout.of(3, 1, trial.reconfigEnabled());
+        deployment.protectData();
         deployment.start(layout.ids(), layout);
         awaitHealth(deployment, "at first");
         Layout intended = trial.disaster().cause(deployment, layout, sockets);

@@ -64,6 +64,7 @@ final class MembershipProcedures {
                     "try each server standalone, write on " + written + ", start " + first,
                     Plan.forkIf(written.size() > 1),
                     deployment -> {
+                        deployment.protectData();
                         deployment.runStandalone(first.ids(), written);
                         deployment.start(first.ids(), first);
                     });
@@ -74,6 +75,7 @@ final class MembershipProcedures {
                 : List.of();
         notUpgraded = old;
         plan.add("start " + first + (old.isEmpty() ? "" : ", with the previous release on " + old), deployment -> {
+            deployment.protectData();
             for (int id : old) {
                 deployment.host(id).member().runs(Release.previous().distribution());
             }

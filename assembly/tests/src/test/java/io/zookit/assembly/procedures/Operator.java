@@ -113,6 +113,7 @@ final class Operator {
             case RECONNECT_MEMBER, KEEP_LEADER ->
                 plan.servers(RemedyAction.START).stream().noneMatch(deployment.lost()::contains);
             case WAIT,
+                    ADMIT_SERVER,
                     RESTORE_DISK,
                     UNBLOCK_REPAIR,
                     REPAIR,

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * remedy did not state. A member may wait because of conflicting data only if it has a write that the leader lacks or, without a leader, that was not
  * seen on another member. The sequence ends early if it is left with other voters than its later steps assume.
  *
- * <p>Clients write between the steps, and one also during each membership step. It avoids a member that is temporarily standalone, and a server that
+ * <p>Clients write between the steps, and one also during each membership step, where its znodes are protected. It avoids a member that is temporarily standalone, and a server that
  * lacks the last acknowledged write. No sequence removes a majority with a rolling restart, which also splits ZooKeeper; {@code RemovedMajorityIT}
  * covers that.
  */

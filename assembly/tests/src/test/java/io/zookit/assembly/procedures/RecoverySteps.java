@@ -35,6 +35,8 @@ record RecoverySteps(Choices choices, Plan plan) {
                     if (next.reconfigEnabled()) {
                         deployment.reconfigure(next);
                         others.forEach(other -> deployment.host(other).setTemplate(next));
+                    } else {
+                        deployment.reload(others, next);
                     }
                     deployment.start(List.of(id), next);
                     deployment.awaitService("after the replacement");

@@ -62,16 +62,19 @@ final class StepExecutor {
     }
 
     void execute(List<Advice.Step> steps) throws Exception {
+        remember(String.join("\n", deployment.serverLines(intended)));
         for (int id :
                 Stream.concat(previous.ids().stream(), intended.ids().stream()).toList()) {
             Path file = deployment.host(id).member().configuration();
-            ADDRESS.matcher(Files.exists(file) ? Files.readString(file) : "")
-                    .results()
-                    .forEach(line -> addresses.put(line.group(1), line.group(2)));
+            remember(Files.exists(file) ? Files.readString(file) : "");
         }
         for (Advice.Step step : steps) {
             action(step).applyTo(deployment);
         }
+    }
+
+    private void remember(String lines) {
+        ADDRESS.matcher(lines).results().forEach(line -> addresses.put(line.group(1), line.group(2)));
     }
 
     private Action action(Advice.Step step) {
@@ -88,6 +91,12 @@ final class StepExecutor {
             case SET_LINES, RESTORE_LINES -> onEach(ids, host -> setLines(host, step));
             case RAISE_INIT_LIMIT -> checked(step, onEach(ids, StepExecutor::raiseInitLimit));
             case RESTORE_DISK, CORRECT_CAUSE, CHECK_ACCESS -> checked(step, hostRepair.orElseThrow());
+            case LIST_SERVER -> all -> all.reload(ids, intended);
+            case STOP_VERIFYING ->
+                onEach(ids, host -> {
+                    host.editConfiguration(text -> text + "\nquorum.verifyMembers=false\n");
+                    run(host, step.command());
+                });
             case MOVE_DATA ->
                 onEach(ids, host -> {
                     run(host, step.command());

@@ -92,6 +92,7 @@ class WaitReasonsIT {
             case NO_PREVIOUS_QUORUM -> this::removeTheOthersByAnEdit;
             case VOTERS_ABSTAIN -> () -> loseOneHostAndWipe(2);
             case CANNOT_JOIN -> this::useWrongQuorumPorts;
+            case NOT_ADMITTED -> () -> startUnlisted(THREE, THREE.with(4, Layout.Line.VOTER));
             case MISSING_DATA -> () -> loseOneHostAndWipe(1);
             case STORAGE_STALLED -> this::stallTheDisk;
             case CONFLICT_WITH_LEADER -> this::writeStandaloneBesideTheEnsemble;
@@ -189,6 +190,16 @@ class WaitReasonsIT {
                         all.start(List.of(4), intended);
                     });
                 },
+                0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRemedyForAnUnlistedObserverOrAShadowWorks(boolean isShadow) throws Exception {
+        Layout members = THREE.withReconfigToggled();
+        check(
+                WaitReason.NOT_ADMITTED,
+                () -> startUnlisted(members, members.with(4, Layout.Line.OBSERVER), "shadow.enabled=" + isShadow),
                 0);
     }
 
@@ -348,6 +359,18 @@ class WaitReasonsIT {
     private void startWithWrongQuorumPorts() throws Exception {
         waiting.editConfiguration(text -> QUORUM_PORT.matcher(text).replaceAll(line -> "$1:" + Ports.free()));
         deployment.start(List.of(waiting.member().id()));
+    }
+
+    private void startUnlisted(Layout members, Layout next, String... settings) throws Exception {
+        deployment.protectData();
+        waiting.setSettings();
+        deployment.configure(members.ids(), members);
+        startAndWrite(members.ids());
+        intended = next;
+        waiting = deployment.host(4);
+        waiting.setTemplate(next);
+        configureWaiting(settings);
+        deployment.start(List.of(4));
     }
 
     private void writeStandaloneBesideTheEnsemble() throws Exception {

@@ -13,6 +13,7 @@ import io.zookit.assembly.fixture.Ledger;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.Znodes;
 import io.zookit.client.ClientOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -192,6 +193,9 @@ class SteeringIT {
             Member fourth = ensemble.member(4);
             String servers = ensemble.connectStringWithout(fourth);
             String line = fourth.line("participant", fourth.clientPort());
+            try (Client client = ensemble.member(1).connect()) {
+                Znodes.protect(client.zk());
+            }
             if (isObserver) {
                 tool("member", "add", "--server", servers, line, "--timeout", "1")
                         .expect(1, "remains an observer");

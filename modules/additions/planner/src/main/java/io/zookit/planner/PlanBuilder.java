@@ -60,8 +60,12 @@ final class PlanBuilder {
                 List.of(String.valueOf(server.address())));
     }
 
-    PlanBuilder addMember(ServerLine line) {
-        return add(RemedyAction.ADD_MEMBER, List.of(line.id()), List.of(text(line)), List.of());
+    PlanBuilder addMember(ServerLine line, String... options) {
+        return add(
+                RemedyAction.ADD_MEMBER,
+                List.of(line.id()),
+                Plan.concat(List.of(options), List.of(text(line))),
+                List.of());
     }
 
     /**

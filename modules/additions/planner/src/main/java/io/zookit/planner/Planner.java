@@ -93,6 +93,10 @@ public final class Planner {
     /** Returns the alternative plans for each independent problem, in the order in which they must be solved. */
     private List<List<Plan>> problems() {
         List<List<Plan>> problems = new ArrayList<>(List.of(duplicates()));
+        List<Member> refused = status.members().stream()
+                .filter(server -> AdmissionPlans.isRefused(server, status))
+                .toList();
+        refused.forEach(server -> problems.add(List.of(new AdmissionPlans(status, members).admit(server))));
         if (members.ids(server -> server.report().waiting() != null).isEmpty()
                 && members.standalone().isEmpty()) {
             status.members().forEach(server -> problems.add(forShadow(server)));
@@ -106,7 +110,7 @@ public final class Planner {
                 .or(() -> serving.stream().findFirst());
         if (leader.isPresent()) {
             problems.addAll(plansWithLeader(leader.get()));
-        } else {
+        } else if (refused.stream().noneMatch(Member::voter)) {
             Optional.ofNullable(status.config())
                     .or(() -> members.ids().stream()
                             .flatMap(id -> members.membership(id).stream())
@@ -197,7 +201,7 @@ public final class Planner {
     private List<Plan> forShadow(Member server) {
         Long id = server.id();
         WaitReason reason = server.report().waitReason();
-        if (id == null || reason == null) {
+        if (id == null || reason == null || AdmissionPlans.isRefused(server, status)) {
             return List.of();
         }
         List<Long> shadow = List.of(id);

@@ -83,6 +83,11 @@ final class Preconditions {
                     case ALIGN_SETTINGS ->
                         "The zoo.cfg of " + servers
                                 + " has the ensemble's current server.N entries and security settings.";
+                    case LIST_SERVER ->
+                        "The zoo.cfg of " + servers + " has the waiting server's current server.N entry.";
+                    case STOP_VERIFYING ->
+                        "You have set quorum.verifyMembers=false in the zoo.cfg of " + servers
+                                + ", which lets any host join.";
                     case RAISE_INIT_LIMIT -> "You have raised initLimit in the zoo.cfg of " + servers + ".";
                     case CHECK_ACCESS ->
                         "The ensemble accepts the credentials of " + servers

@@ -26,7 +26,8 @@ public enum Remedy {
     CHECK_SHADOW,
     EMPTY_SHADOW,
     STOP_DUPLICATE,
-    QUERY_ALL;
+    QUERY_ALL,
+    ADMIT_SERVER;
 
     public String code() {
         return name().toLowerCase(Locale.ROOT);

@@ -19,6 +19,9 @@ public enum RemedyAction {
     FORCE_QUORUM("Make %s the only voter, which expires all sessions", "zkTool.sh force-quorum CONFIG --yes"),
     REPLACE_MEMBERSHIP("Replace the stored membership on %s", "zkTool.sh stored-membership --replace CONFIG"),
     ADD_MEMBER("Add %s to the ensemble", "zkTool.sh member add --server ADDRESSES"),
+    LIST_SERVER(
+            "Reload %s, which exits with 1 until the entry has had its restart", "zkTool.sh reload --config CONFIG"),
+    STOP_VERIFYING("Reload %s", "zkTool.sh reload --config CONFIG"),
     QUERY("Query %s again", "zkTool.sh status"),
 
     // These actions change nothing. Each checks one of the plan's preconditions, before any other step.

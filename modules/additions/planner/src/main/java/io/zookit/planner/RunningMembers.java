@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * The members that have responded, and the facts that a plan needs about them. They include a member that has been started without its server
- * lines, and so runs standalone. Shadows are not members.
+ * lines, and so runs standalone. Shadows and servers that are not admitted are no members.
  */
 final class RunningMembers {
     /** The count of an empty tree. It includes the root twice, as in ZooKeeper. */
@@ -43,7 +43,9 @@ final class RunningMembers {
         List<Member> all = status.members();
         EnsembleConfig config = preferred.isEmpty() ? status.config() : null;
         List<Member> sorted = all.stream()
-                .filter(server -> server.report().responded() && !isShadow(server, all))
+                .filter(server -> server.report().responded()
+                        && !isShadow(server, all)
+                        && !AdmissionPlans.isRefused(server, status))
                 .sorted(Comparator.comparing(
                         server -> server.address() == null || !preferred.contains(server.address())))
                 .toList();

@@ -696,6 +696,73 @@ class PlannerTest {
         assertPlans("check_access 4", "stop 4, move_data 4, start 4");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | check_credentials 1, add_member 4
+            false | list_server 123, wait 4
+            """)
+    void anUnlistedServerIsAdmittedWithItsData(boolean reconfigures, String plan) {
+        reconfigEnabled = reconfigures;
+        serving(1, 10, 1, 2, 3);
+        lines = WITH_OBSERVER;
+        waiting(4, WaitReason.NOT_ADMITTED).set("znodes", 1_000);
+        assertPlans(plan);
+    }
+
+    @Test
+    void aServerThatHasAdoptedTheMembershipIsAddedWithoutItsAddress() {
+        reconfigEnabled = true;
+        serving(1, 10, 1, 2, 3);
+        waiting(4, WaitReason.NOT_ADMITTED);
+        assertEquals(
+                "server.4=HOST:QUORUM_PORT:ELECTION_PORT:participant",
+                step(0, RemedyAction.ADD_MEMBER).command().getLast());
+    }
+
+    @Test
+    void aListedServerThatIsNotAdmittedNeedsOpenPorts() {
+        serving(1, 10, 1, 2);
+        waiting(3, WaitReason.NOT_ADMITTED);
+        assertPlans("wait 3");
+        assertTrue(plans().getFirst().preconditions().getFirst().contains("ports are open to and from server 3"));
+    }
+
+    @Test
+    void noQuorumIsForcedWhileAVoterIsNotAdmitted() {
+        waiting(1, WaitReason.CANNOT_JOIN);
+        waiting(2, WaitReason.NOT_ADMITTED);
+        absent(MemberState.DOWN, 3);
+        assertPlans("wait 2");
+    }
+
+    @Test
+    void aShadowAndAnEarlierReleaseNeedTheKey() {
+        serving(1, 10, 1, 2, 3);
+        lines = WITH_OBSERVER;
+        waiting(4, WaitReason.NOT_ADMITTED).set("shadow", true);
+        assertPlans("stop_verifying 123, wait 4");
+
+        reports.removeLast();
+        reports.getFirst().set("outsider.4", "unsupported");
+        waiting(4, WaitReason.CANNOT_JOIN);
+        assertPlans("stop_verifying 123, wait 4");
+    }
+
+    @Test
+    void aStrangerChangesNeitherTheHealthNorAPlan() {
+        serving(1, 10, 1, 2, 3);
+        reports.getFirst().set("outsider.2", "unsupported").set("outsider.99", "");
+        assertEquals(EnsembleStatus.Health.HEALTHY, status().health());
+        assertEquals(
+                List.of(2L, 99L),
+                status().outsiders().stream().map(EnsembleStatus.Outsider::id).toList());
+        assertPlans();
+
+        reports.remove(1);
+        waiting(2, CONFLICT_WITH_LEADER).set("verifies_members", true);
+        assertEquals(Remedy.KEEP_LEADER, plans().getFirst().remedy());
+    }
+
     @Test
     void aServingShadowIsLeftAlone() {
         serving(1, 10, 2, 3, 4);

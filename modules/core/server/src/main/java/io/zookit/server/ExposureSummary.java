@@ -38,12 +38,17 @@ final class ExposureSummary {
         if (reachable && config.skipAcl()) {
             open.add("no ACL is checked");
         }
-        boolean lacksSasl =
-                config.mode() == Mode.QUORUM && !PeerSecurityKey.QUORUM_AUTH_SERVER_REQUIRE_SASL.flag(config);
-        boolean needsTls = PeerSecurityKey.SSL_QUORUM.flag(config) && !PeerSecurityKey.PORT_UNIFICATION.flag(config);
-        if (lacksSasl && !(needsTls && PeerSecurityKey.SSL_QUORUM_CLIENT_AUTH.is(config, "need"))) {
-            open.add("servers that are not members can join the ensemble");
+        if (admitsAnonymousPeers(config)) {
+            open.add("other servers need no certificate or login");
         }
         return open.isEmpty() ? CLOSED : OPEN + String.join(", ", open) + DOCUMENTATION_HINT;
+    }
+
+    /** Returns whether the server is a member that requires neither TLS certificates nor SASL of the others. */
+    static boolean admitsAnonymousPeers(Config config) {
+        boolean needsTls = PeerSecurityKey.SSL_QUORUM.flag(config) && !PeerSecurityKey.PORT_UNIFICATION.flag(config);
+        return config.mode() == Mode.QUORUM
+                && !PeerSecurityKey.QUORUM_AUTH_SERVER_REQUIRE_SASL.flag(config)
+                && !(needsTls && PeerSecurityKey.SSL_QUORUM_CLIENT_AUTH.is(config, "need"));
     }
 }

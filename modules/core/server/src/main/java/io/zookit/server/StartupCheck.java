@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.PeerSecurityKey;
+import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
@@ -11,6 +13,10 @@ import io.zookit.pipeline.Additions;
 import io.zookit.server.data.DataDirectory;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
+import io.zookit.wire.AdmissionRefusal;
+import io.zookit.wire.AdmissionState;
+import io.zookit.wire.StoredValue;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -83,5 +89,14 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
                 .forEach(text -> problems.add(Problem.warning(text + ".")));
         SessionSecret.rollbackNote(directory.config(), plugins.storage())
                 .ifPresent(text -> problems.add(new Problem(Problem.Severity.NOTE, text)));
+        byte[] admission =
+                StoredValues.ifIntact(StoredValues.withoutOpening(plugins.storage()), StoredValue.ADMISSION.key());
+        if (admission != null
+                && AdmissionState.parse(new String(admission, StandardCharsets.UTF_8))
+                        .demandsProof()
+                && PeerSecurityKey.QUORUM_VERIFY_MEMBERS.flag(directory.config())
+                && ExposureSummary.admitsAnonymousPeers(directory.config())) {
+            problems.add(new Problem(Problem.Severity.NOTE, AdmissionRefusal.ROLLBACK_STEP + "."));
+        }
     }
 }

@@ -47,7 +47,7 @@ class ExposureSummaryTest {
     @Test
     void peerTrafficIsProtectedByTlsOrSasl() throws Exception {
         String clients = "secureClientPort=2281\n" + MEMBERS;
-        String strangers = OPEN + "servers that are not members can join the ensemble" + PAGE;
+        String strangers = OPEN + "other servers need no certificate or login" + PAGE;
         assertEquals(strangers, open("0.0.0.0", clients));
         assertEquals(strangers, open("0.0.0.0", clients + "sslQuorum=true\nportUnification=true\n"));
         assertEquals(CLOSED, open("0.0.0.0", clients + "sslQuorum=true\n"));

@@ -2,8 +2,10 @@ package io.zookit.health;
 
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.model.Zxid;
+import io.zookit.wire.AdmissionRefusal;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +105,37 @@ public record EnsembleStatus(
         }
     }
 
+    /**
+     * A server that is connected to a member, and that is unlisted or waits without data. Anyone can cause this, so it does not affect the health.
+     *
+     * @param refusal the code of an {@link AdmissionRefusal}, or an empty string if the server has joined
+     */
+    public record Outsider(long id, Member upstream, String refusal) {
+        /** Returns a sentence with the cause and the remedy. */
+        public String text() {
+            return "A host that connects as server " + id
+                    + (refusal.isEmpty()
+                            ? " is not in the membership, and receives all data from " + upstream.name()
+                            : " waits without data at " + upstream.name() + ": "
+                                    + AdmissionRefusal.parse(refusal)
+                                            .map(AdmissionRefusal::explanation)
+                                            .orElse(refusal))
+                    + ".";
+        }
+
+        private Map<String, Object> fields() {
+            return new TreeMap<>(Map.of("id", id, "state", refusal.isEmpty() ? "joined" : refusal, "text", text()));
+        }
+    }
+
+    /** Returns the outsiders that the members report. */
+    public List<Outsider> outsiders() {
+        List<Outsider> all = new ArrayList<>();
+        members.forEach(member -> new TreeMap<>(member.report().conditions().outsiders())
+                .forEach((id, refusal) -> all.add(new Outsider(id, member, refusal))));
+        return all;
+    }
+
     /** Returns whether several leaders have a quorum each. */
     public boolean splitBrain() {
         return !sides.isEmpty();
@@ -188,6 +222,7 @@ public record EnsembleStatus(
         fields.put("fault_tolerance", faultTolerance);
         fields.put("membership_known", config != null || standalone());
         fields.put("problems", problems);
+        fields.put("outsiders", outsiders().stream().map(Outsider::fields).toList());
         fields.put("plans", plans);
         fields.put("members", members.stream().map(this::fields).toList());
         fields.put("elections", elections.stream().map(EnsembleStatus::fields).toList());

@@ -199,6 +199,8 @@ public record MemberStatus(
      * @param digestMajority a majority of voters whose digests equal one another and not the leader's, if there is one
      * @param clientRevocations the certificates that the client port treats as revoked
      * @param quorumRevocations the same for the quorum and election ports
+     * @param verifiesMembers whether the member admits only servers that prove their membership
+     * @param outsiders by server id, the code of the refusal of each server that waits at this member, or an empty string for one that has joined unlisted
      */
     public record Conditions(
             Set<Alarm> alarms,
@@ -206,7 +208,9 @@ public record MemberStatus(
             Set<Long> undersized,
             Set<Long> digestMajority,
             @Nullable Revocations clientRevocations,
-            @Nullable Revocations quorumRevocations) {}
+            @Nullable Revocations quorumRevocations,
+            Setting verifiesMembers,
+            Map<Long, String> outsiders) {}
 
     /** The number of revoked certificates, and a hash of them. */
     public record Revocations(long count, String fingerprint) {}
@@ -325,7 +329,9 @@ public record MemberStatus(
                 conditions.undersized,
                 conditions.digestMajority,
                 conditions.clientRevocations,
-                conditions.quorumRevocations);
+                conditions.quorumRevocations,
+                conditions.verifiesMembers,
+                conditions.outsiders);
         return new MemberStatus(
                 id,
                 state,

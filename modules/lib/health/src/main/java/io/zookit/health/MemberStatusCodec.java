@@ -173,7 +173,11 @@ final class MemberStatusCodec {
                 peerIds("undersized"),
                 peerIds("digest_majority"),
                 readRevocations("client_revocations"),
-                readRevocations("quorum_revocations"));
+                readRevocations("quorum_revocations"),
+                setting("verifies_members"),
+                matching("outsider\\.(.*)", (key, value) -> parse(key.group(1)))
+                        .collect(Collectors.toMap(
+                                id -> id, id -> values.getOrDefault("outsider." + id, ""), (one, _) -> one)));
     }
 
     private Details readDetails() {
@@ -348,6 +352,8 @@ final class MemberStatusCodec {
         conditions.digestMajority().forEach(id -> put("peer." + id + ".digest_majority", true));
         write("client_revocations", conditions.clientRevocations());
         write("quorum_revocations", conditions.quorumRevocations());
+        write("verifies_members", conditions.verifiesMembers());
+        conditions.outsiders().forEach((id, state) -> put("outsider." + id, state));
     }
 
     private void write(Details details) {

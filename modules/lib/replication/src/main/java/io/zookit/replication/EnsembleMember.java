@@ -42,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,6 +73,8 @@ public final class EnsembleMember implements EnsembleConsensus {
     /** A stranger can claim any number of ids. */
     private static final int REFUSAL_WARNINGS_MAX = 16;
 
+    private static final long FACTS_INTERVAL_MILLIS = 100;
+
     private final MemberSettings settings;
     private final MemberRuntime runtime;
     private final ServerClock clock;
@@ -85,6 +88,9 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /** The start time of the current event loop cycle, which is precise enough for metrics. */
     private long cycleMillis;
+
+    private volatile @Nullable EnsembleFacts recentFacts;
+    private long nextFactsMillis;
 
     /** Creates a member. It does not call the runtime before {@link #start}. */
     public EnsembleMember(
@@ -173,21 +179,28 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     @Override
     public void facts(Consumer<EnsembleFacts> consumer) {
-        runtime.submit(() -> {
-            ZabNode node = node();
-            LearnerCounts counts = node.learnerCounts();
-            consumer.accept(new EnsembleFacts(
-                    node.membership().voters().size(),
-                    node.leader(),
-                    counts.learners(),
-                    counts.syncedVoters() + counts.syncedNonVoters(),
-                    counts.syncedNonVoters(),
-                    counts.syncedObservers(),
-                    counts.pendingSyncs(),
-                    node.upstream(),
-                    node.verifiesMembers(),
-                    node.outsiders()));
-        });
+        runtime.submit(() -> consumer.accept(currentFacts()));
+    }
+
+    @Override
+    public Optional<EnsembleFacts> recentFacts() {
+        return Optional.ofNullable(recentFacts);
+    }
+
+    private EnsembleFacts currentFacts() {
+        ZabNode node = node();
+        LearnerCounts counts = node.learnerCounts();
+        return new EnsembleFacts(
+                node.membership().voters().size(),
+                node.leader(),
+                counts.learners(),
+                counts.syncedVoters() + counts.syncedNonVoters(),
+                counts.syncedNonVoters(),
+                counts.syncedObservers(),
+                counts.pendingSyncs(),
+                node.upstream(),
+                node.verifiesMembers(),
+                node.outsiders());
     }
 
     @Override
@@ -243,6 +256,11 @@ public final class EnsembleMember implements EnsembleConsensus {
     /** Ends an event loop cycle, after all its events have been handled. */
     public void endCycle() {
         driver().endCycle();
+        EnsembleFacts last = recentFacts;
+        if (last == null || cycleMillis >= nextFactsMillis || last.verifiesMembers() != node().verifiesMembers()) {
+            nextFactsMillis = cycleMillis + FACTS_INTERVAL_MILLIS;
+            recentFacts = currentFacts();
+        }
     }
 
     /** Lets the replica process the results of a finished cycle. The event loop may already be running the next one. */

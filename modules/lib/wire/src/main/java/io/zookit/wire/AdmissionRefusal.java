@@ -16,6 +16,11 @@ public enum AdmissionRefusal {
             "it runs Apache ZooKeeper or a release before 2.1.0, and cannot prove its membership. To admit it, upgrade it, or set"
                     + " quorum.verifyMembers=false on the members and run zkTool.sh reload");
 
+    /** What must precede a rollback, without the initial capital and the final period. */
+    public static final String ROLLBACK_STEP =
+            "the ensemble protects data, and refuses Apache ZooKeeper and releases before 2.1.0. Before a rollback, set"
+                    + " quorum.verifyMembers=false on all members, and run zkTool.sh reload";
+
     private final String explanation;
 
     AdmissionRefusal(String explanation) {

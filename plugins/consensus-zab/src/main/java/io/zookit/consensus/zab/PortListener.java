@@ -135,8 +135,8 @@ final class PortListener {
         LOG.info("Listening for other servers on {} ({} port)", bound.getLocalSocketAddress(), portName);
         if (securityWarning.isPresent() && !bound.getInetAddress().isLoopbackAddress()) {
             LOG.warn(
-                    "THE {} PORT {} IS OPEN TO THE NETWORK {}: any host that can reach the port can join"
-                            + " this ensemble. Use a firewall to restrict access to the other servers",
+                    "THE {} PORT {} IS OPEN TO THE NETWORK {}: any host that can reach the port can disturb elections,"
+                            + " and join this ensemble unless it protects data. Use a firewall to restrict access to the other servers",
                     portName.toUpperCase(Locale.ROOT),
                     bound.getLocalSocketAddress(),
                     securityWarning.get());

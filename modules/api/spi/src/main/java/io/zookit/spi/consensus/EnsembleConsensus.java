@@ -2,6 +2,7 @@ package io.zookit.spi.consensus;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -77,6 +78,11 @@ public interface EnsembleConsensus extends Consensus {
      * @param consumer called once, promptly, on a thread of the consensus; must not block
      */
     void facts(Consumer<EnsembleFacts> consumer);
+
+    /** Returns facts that may be a heartbeat old, without waiting for a thread of the consensus. */
+    default Optional<EnsembleFacts> recentFacts() {
+        return Optional.empty();
+    }
 
     /**
      * Reports the observers connected to this server, in the same way as {@link #facts}.

@@ -32,6 +32,8 @@ import io.zookit.pipeline.memory.monitor.HeapMonitor;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.spi.StatusFact;
+import io.zookit.spi.consensus.EnsembleConsensus;
+import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.tree.Znode;
 import io.zookit.wire.Endpoint;
@@ -159,13 +161,18 @@ public record MemberStatusReport(
                                 .anyMatch(own -> own.id() == options.runtime().serverId()
                                         && own.attributes().containsKey(MembershipRules.UNAPPLIED_ATTRIBUTE))));
         alarms.values().removeIf(raised -> !raised);
+        Optional<EnsembleFacts> ensemble = facts.parts().consensus() instanceof EnsembleConsensus consensus
+                ? consensus.recentFacts()
+                : Optional.empty();
         return new Conditions(
                 alarms.keySet(),
                 List.of(),
                 member == null ? Set.of() : Set.copyOf(member.voters().undersized()),
                 member == null ? Set.of() : DigestReports.majorityAgainstLeader(reports),
                 revocations(StatusFact.Port.CLIENT),
-                revocations(StatusFact.Port.QUORUM));
+                revocations(StatusFact.Port.QUORUM),
+                ensemble.map(it -> Setting.of(it.verifiesMembers())).orElse(Setting.UNREPORTED),
+                ensemble.map(EnsembleFacts::outsiders).orElse(Map.of()));
     }
 
     private Details details(

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -169,6 +171,11 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     private EnsembleStatus addAsVoter(EnsembleStatus before, ServerLine line, Endpoint address, EnsembleConfig result)
             throws InterruptedException {
         long id = line.id();
+        if (!follows(before, id)) {
+            // A refused request admits the servers that it names, if its client has the permission.
+            requirePermission(before);
+            sendImpossible(before, client -> client.reconfigure(line.toString(), null, null, IMPOSSIBLE_VERSION));
+        }
         out.println("Waiting for server " + id + " to catch up. The new membership needs it for a quorum.");
         out.flush();
         Predicate<EnsembleStatus> ready = now -> force ? follows(now, id) : follows(now, id) && hasCaughtUp(now, id);
@@ -292,18 +299,27 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return after;
     }
 
-    /** Sends a write that needs the same permission, and cannot succeed. A reconfiguration would check its version first. */
     void checkPermission() throws InterruptedException {
         EnsembleStatus status = ensemble.status();
         EnsembleCommand.requireLeader(status);
+        requirePermission(status);
+        out.println("You may change the membership.");
+    }
+
+    /** Sends a write that needs the same permission. A reconfiguration would check its version first. */
+    private void requirePermission(EnsembleStatus status) throws InterruptedException {
+        sendImpossible(status, client -> client.set(ZnodePath.CONFIG, null, IMPOSSIBLE_VERSION));
+    }
+
+    private void sendImpossible(EnsembleStatus status, Function<Client, CompletableFuture<?>> request)
+            throws InterruptedException {
         try (Client client = ensemble.connect(entryPoints(status))) {
-            Client.await(client.set(ZnodePath.CONFIG, null, IMPOSSIBLE_VERSION));
+            Client.await(request.apply(client));
         } catch (ClientException failure) {
             if (failure.code() != ErrorCode.BAD_VERSION) {
                 throw refusal(EnsembleAccess.explain(failure).orElse(String.valueOf(failure.getMessage())));
             }
         }
-        out.println("You may change the membership.");
     }
 
     /** Sends the reconfiguration, and returns false if the connection was lost before the response. */

@@ -72,6 +72,7 @@ final class StatusText {
         status.members().stream()
                 .filter(member -> member.state() == MemberState.SERVING && member.detail() != null)
                 .forEach(member -> lines.add("  Note on " + member.name() + ": " + member.detail() + "."));
+        status.outsiders().forEach(outsider -> lines.add("  Note: " + outsider.text()));
         differingStorages(status.members()).ifPresent(lines::add);
         List<Plan> plans = Planner.plans(status);
         for (int i = 0; i < plans.size(); i++) {

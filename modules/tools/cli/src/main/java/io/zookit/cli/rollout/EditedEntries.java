@@ -6,6 +6,7 @@ import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.Findings;
+import io.zookit.health.MemberState;
 import io.zookit.health.MemberStatus.Note;
 import io.zookit.health.MemberStatus.Role;
 import io.zookit.health.MemberStatus.Setting;
@@ -96,6 +97,14 @@ record EditedEntries(
         return edited.servers().values().stream()
                 .filter(line -> line.voter() && !previous.servers().containsKey(line.id()))
                 .toList();
+    }
+
+    /** Returns whether a new voter is connected to the leader, and has yet to be admitted or to receive the data. */
+    boolean awaitsJoiner() {
+        return newVoters().stream()
+                .flatMap(line -> status.member(line.id()).stream())
+                .anyMatch(member -> member.state() == MemberState.LEADERLESS
+                        && leader.report().conditions().outsiders().containsKey(id(member)));
     }
 
     /** Returns whether a voter has no entry any more. Observers often list no other observer, so their absence proves nothing. */

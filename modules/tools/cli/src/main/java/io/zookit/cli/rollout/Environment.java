@@ -25,6 +25,9 @@ interface Environment extends Terminal {
     /** Queries the kind of session passwords at a member. Returns empty if it does not report one. */
     Optional<PasswordStatus> passwords(Endpoint address);
 
+    /** Returns whether a member demands a proof of membership, which Apache ZooKeeper cannot give. */
+    boolean verifiesMembers(Endpoint address);
+
     /** Runs a command that checks the configuration of the member at an address, and prints its output. */
     CheckResult check(Action check, Endpoint address);
 

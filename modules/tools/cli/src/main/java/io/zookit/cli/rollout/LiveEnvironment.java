@@ -3,6 +3,7 @@ package io.zookit.cli.rollout;
 import io.zookit.backup.ConnectionSettings;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.health.MemberStatus;
+import io.zookit.health.MemberStatus.Setting;
 import io.zookit.health.MembershipLookup;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.ProbeException;
@@ -97,6 +98,13 @@ final class LiveEnvironment extends LiveTerminal implements Environment {
     @Override
     public Optional<PasswordStatus> passwords(Endpoint address) {
         return details(address).flatMap(PasswordStatus::of);
+    }
+
+    @Override
+    public boolean verifiesMembers(Endpoint address) {
+        return details(address)
+                .filter(report -> report.conditions().verifiesMembers() == Setting.ON)
+                .isPresent();
     }
 
     private Optional<MemberStatus> details(Endpoint address) {

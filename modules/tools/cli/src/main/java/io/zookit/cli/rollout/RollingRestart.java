@@ -296,6 +296,11 @@ final class RollingRestart implements Rollout.Procedure<EnsembleStatus, Long> {
     @Override
     public EnsembleStatus awaitReady() {
         return rollout.await("the next member can be restarted", status -> {
+            if (edit(status)
+                    .filter(edit -> edit.awaitsJoiner() && status.serving().contains(edit.source()))
+                    .isPresent()) {
+                return false;
+            }
             if (!remaining.isEmpty()) {
                 editObstacle(status).ifPresent(this::stopAt);
             }

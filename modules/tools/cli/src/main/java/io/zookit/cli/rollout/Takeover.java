@@ -6,6 +6,7 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.cli.rollout.Environment.Action;
 import io.zookit.health.PasswordStatus;
 import io.zookit.health.SrvrResponse;
+import io.zookit.wire.AdmissionRefusal;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,6 +74,7 @@ final class Takeover {
         Optional<String> reason = MemberIdentity.flaw(memberships)
                 .or(state::reasonToWait)
                 .or(() -> reasonToConvert(state.toBecome(target), target))
+                .or(() -> reasonToAdmit(target))
                 .or(() -> state.toBecome(target).stream()
                         .flatMap(address ->
                                 reasonNotToStop(address, memberships.getOrDefault(address, Optional.empty())).stream())
@@ -165,6 +167,12 @@ final class Takeover {
                 : Optional.of(
                         "Apache ZooKeeper cannot read the storage format of " + String.join(", ", unreadable)
                                 + ". Stop one member at a time, run zkTool.sh convert --set-aside PATH/zoo.cfg files:PATH/zoo.cfg, and start it with plugin.storage=files");
+    }
+
+    /** Returns why the members would refuse a server of some kind. */
+    private Optional<String> reasonToAdmit(ServerKind kind) {
+        return Optional.of(AdmissionRefusal.ROLLBACK_STEP)
+                .filter(_ -> kind == ServerKind.APACHE && addresses.stream().anyMatch(environment::verifiesMembers));
     }
 
     private static boolean hasGroups(Optional<MemberIdentity> membership) {
@@ -347,8 +355,9 @@ final class Takeover {
             maySwitchPasswords =
                     target == ServerKind.ZOOKIT && pending(before).size() == 1 && !anyHas(PasswordStatus.SECRET);
             Optional<MemberIdentity> membership = environment.members(address);
-            Optional<String> reason =
-                    reasonNotToStop(address, membership).or(() -> reasonToConvert(List.of(address), target));
+            Optional<String> reason = reasonNotToStop(address, membership)
+                    .or(() -> reasonToConvert(List.of(address), target))
+                    .or(() -> reasonToAdmit(target));
             if (reason.isPresent()) {
                 throw refusal(reason.get());
             }
@@ -439,6 +448,9 @@ final class Takeover {
         }
         memberMayBeDown = true;
         try {
+            reasonToAdmit(kind).ifPresent(reason -> {
+                throw refusal(reason);
+            });
             // Stop the other kind of server, because that server may still be starting. The stop command is harmless if
             // that server is not running.
             if (environment.run(Action.STOP, kind.other(), address) != 0) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /** A simulated ensemble. Members stop and start at once, the first running voter leads, and pauses advance time. */
@@ -57,6 +58,9 @@ final class FakeEnvironment implements Environment {
 
     /** The session passwords on Zookit members, by time. */
     LongFunction<PasswordStatus> passwords = millis -> PasswordStatus.PUBLIC;
+
+    /** Whether the Zookit members demand a proof of membership. */
+    BooleanSupplier verifiesMembers = () -> false;
 
     /** How often Ctrl-C is pressed during the first command that stops a server. */
     int pressesDuringStop;
@@ -204,6 +208,11 @@ final class FakeEnvironment implements Environment {
     @Override
     public Optional<PasswordStatus> passwords(Endpoint address) {
         return Optional.of(passwords.apply(now));
+    }
+
+    @Override
+    public boolean verifiesMembers(Endpoint address) {
+        return verifiesMembers.getAsBoolean();
     }
 
     @Override

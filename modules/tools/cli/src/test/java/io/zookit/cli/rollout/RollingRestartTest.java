@@ -302,6 +302,20 @@ class RollingRestartTest {
     }
 
     @Test
+    void aNewVoterThatTheFirstRestartAdmitsMayCatchUp() {
+        members.edit("1 2 3 4 5");
+        members.server(5).state = MemberState.LEADERLESS;
+        members.server(1).report = "outsider.5=unlisted";
+        command(id -> {
+            assertEquals(id == 2, members.server(5).state == MemberState.LEADERLESS);
+            members.start(id);
+            members.after(5_000, () -> members.start(5));
+        });
+        assertTrue(roll());
+        assertActions("drain 2, restart zk2, drain 3, restart zk3, restart zk1");
+    }
+
+    @Test
     void aMemberThatCannotJoinWithoutTheNewVotersMustReturnFirst() {
         members.edit("1 2 3 4 5");
         members.stop(4);

@@ -146,6 +146,29 @@ class TakeoverTest {
     }
 
     @Test
+    void aRollbackStopsNoMemberWhileZooKeeperWouldBeRefused() {
+        assertTrue(takeover.run(ServerKind.ZOOKIT));
+        environment.actions.clear();
+        environment.verifiesMembers = () -> true;
+        assertFalse(takeover.plan(ServerKind.APACHE));
+        assertTrue(printed().contains("set quorum.verifyMembers=false on all members"), printed());
+        assertFalse(takeover.run(ServerKind.APACHE));
+        assertEquals(List.of(), environment.actions);
+
+        environment.verifiesMembers = () -> false;
+        assertTrue(takeover.run(ServerKind.APACHE), this::printed);
+    }
+
+    @Test
+    void aFailedStepDoesNotStartZooKeeperWhereItWouldBeRefused() {
+        environment.standalone.add(Endpoint.of("a"));
+        environment.verifiesMembers = () -> environment.actions.contains("START Zookit a");
+        assertFalse(takeover.run(ServerKind.ZOOKIT));
+        assertEquals("START Zookit a", environment.actions.getLast());
+        assertTrue(printed().contains("a:2181 needs manual recovery: the ensemble protects data"), printed());
+    }
+
+    @Test
     void observersAreMigratedFirst() {
         FakeEnvironment four = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c", "d").observer("d");
         assertTrue(new Takeover(four.addresses(), four, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
