@@ -36,7 +36,7 @@ spec:
     - name: election
       port: 3888
 ---
-# Whoever connects to the quorum port can join as an observer, and then receives all data regardless of ACLs.
+# Whoever connects to the ports for members can disturb elections, and can join until the ensemble protects data.
 # Policies add up, so remove the second rule if your own restrict the other ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -10,7 +10,7 @@
 {{- $sorted = append $sorted (printf "%05d" (atoi .)) | uniq | sortAlpha }}
 {{- end }}
 {{- end }}
-# Whoever connects to a port for members can join as an observer, and then receives all data regardless of ACLs.
+# Whoever connects to a port for members can disturb elections, and can join until the ensemble protects data.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
