@@ -220,10 +220,16 @@ public final class RecoveredState {
 
         @Override
         public void replayed(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
-            if (txn instanceof Txn.CreateSession open) {
-                add(header.sessionId(), open.timeoutMillis());
-            } else if (txn instanceof Txn.CloseSession) {
-                timeouts.remove(header.sessionId());
+            switch (txn) {
+                case Txn.CreateSession(int timeoutMillis) -> add(header.sessionId(), timeoutMillis);
+                case Txn.CloseSession _ -> timeouts.remove(header.sessionId());
+                case Txn.Create _,
+                        Txn.Delete _,
+                        Txn.SetData _,
+                        Txn.SetAcl _,
+                        Txn.Check _,
+                        Txn.Multi _,
+                        Txn.Rejected _ -> {}
             }
         }
 
