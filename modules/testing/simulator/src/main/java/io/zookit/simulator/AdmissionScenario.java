@@ -3,7 +3,10 @@ package io.zookit.simulator;
 import io.zookit.model.Acl;
 import io.zookit.model.Txn;
 import io.zookit.simulator.check.Violation;
+import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
+import io.zookit.simulator.world.CrashMode;
+import io.zookit.simulator.world.RandomStream;
 import io.zookit.wire.AdmissionState;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.StoredValue;
@@ -22,6 +25,7 @@ final class AdmissionScenario {
     private final Stranger stranger;
     private int examinedTxns;
     private long firstProtectedZxid = Long.MAX_VALUE;
+    private long upgradeZxid;
     private boolean started;
 
     AdmissionScenario(World world) {
@@ -55,10 +59,16 @@ final class AdmissionScenario {
 
     /** Returns whether the rule must have started: with the first session of a new ensemble, and otherwise once all members have stored that. */
     boolean hasStarted() {
-        started = started
-                || (isNewEnsemble()
-                        ? !world.checkers.history().txns().isEmpty()
-                        : world.servers.stream().allMatch(AdmissionScenario::hasStoredStart));
+        if (!started) {
+            started = isNewEnsemble()
+                    ? !world.checkers.history().txns().isEmpty()
+                    : world.servers.stream().allMatch(AdmissionScenario::hasDurableStart);
+            if (SecretScenario.kind(world.options) == SecretScenario.Kind.UPGRADE) {
+                // No member knows of an ACL that was set and removed again under an earlier release.
+                examinedTxns = world.checkers.history().txns().size();
+                upgradeZxid = world.checkers.history().lastZxid();
+            }
+        }
         return started;
     }
 
@@ -67,9 +77,17 @@ final class AdmissionScenario {
         return kind == SecretScenario.Kind.NEW_ENSEMBLE || kind == SecretScenario.Kind.LATE_MEMBER;
     }
 
-    private static boolean hasStoredStart(SimulatedServer server) {
-        return AdmissionState.parse(server.storage().value(StoredValue.ADMISSION.key()))
-                .started();
+    private static boolean hasDurableStart(SimulatedServer server) {
+        return hasStart(server.storage()) && hasStart(server.afterCrash(CrashMode.LOSES_ALL, new RandomStream(0)));
+    }
+
+    private static boolean hasStart(StoredDataView data) {
+        return AdmissionState.parse(data.value(StoredValue.ADMISSION.key())).started();
+    }
+
+    private static boolean hasProtectedZnode(ServerProcess process) {
+        return !List.of(Acl.OPEN_UNSAFE, Acl.READ_UNSAFE)
+                .containsAll(process.replica().state().tree().acls());
     }
 
     /** Returns whether a server has protected data, or leads a new ensemble that will. */
@@ -78,14 +96,14 @@ final class AdmissionScenario {
         if (requiresCredentials(world.options)) {
             return lastZxid == 0 ? claimsToProve && isNewEnsemble() : hasStarted();
         }
-        return hasStarted() && process.replica().reportedZxid() >= firstProtectedZxid();
+        return hasStarted() && (hasProtectedZnode(process) || process.replica().reportedZxid() >= firstProtectedZxid());
     }
 
     /** Returns whether a transaction must not reach a stranger, whenever that has joined. */
     boolean isProtected(long zxid, byte[] record) {
         return hasStarted()
                 && (requiresCredentials(world.options)
-                        || protects(record)
+                        || (zxid > upgradeZxid && protects(record))
                         || (zxid > firstProtectedZxid()
                                 && world.checkers.history().contains(zxid)));
     }
@@ -118,19 +136,20 @@ final class AdmissionScenario {
         }
     }
 
-    /** Checks L29, once all servers serve. A protected ACL that only earlier releases have seen does not count. */
+    /** Checks L29, once all servers serve. */
     void check(BiPredicate<BooleanSupplier, Long> runUntil, long microsMax) {
         if (!verifiesMembers(world.options) || !world.secrets.allHaveDefaults()) {
             return;
         }
-        boolean protectsData = requiresCredentials(world.options)
-                || (firstProtectedZxid() != Long.MAX_VALUE
-                        && SecretScenario.kind(world.options) != SecretScenario.Kind.UPGRADE);
+        boolean protectsData =
+                requiresCredentials(world.options) || (hasStarted() && firstProtectedZxid() != Long.MAX_VALUE);
         BooleanSupplier holds = () -> world.servers.stream()
-                .filter(server ->
-                        server.process() != null && server.process().replica().isServing())
-                .allMatch(server -> hasStoredStart(server)
-                        && (!protectsData || server.process().node().verifiesMembers()));
+                .map(SimulatedServer::process)
+                .allMatch(process -> process == null
+                        || !process.replica().isServing()
+                        || (hasStart(process.storage())
+                                && (process.node().verifiesMembers()
+                                        || !(protectsData || hasProtectedZnode(process)))));
         if (!runUntil.test(holds, microsMax)) {
             throw new Violation("L29", "some member admits servers without a proof");
         }

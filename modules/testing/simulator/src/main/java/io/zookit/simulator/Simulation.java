@@ -9,6 +9,7 @@ import io.zookit.zab.membership.MembershipStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -421,7 +422,9 @@ public final class Simulation {
                 .filter(SimulatedServer::leads)
                 .allMatch(leader -> leader.storage().epochs().current() < promised
                         || (isUnlisted
-                                && leader.process().node().verifiesMembers()
+                                && Objects.requireNonNull(leader.process())
+                                        .node()
+                                        .verifiesMembers()
                                 && world.secrets.lacksKeyOf(server, leader)));
     }
 
