@@ -76,8 +76,7 @@ final class Roles implements Transitions {
     /** Returns whether the current election may make this server the leader soon. */
     boolean mayBeElected() {
         return role.state() == PeerState.LOOKING
-                && !retries.isYielding()
-                && !election.eligibility().isDamaged();
+                && !retries.isYielding();
     }
 
     /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */

@@ -1,6 +1,8 @@
 package io.zookit.simulator;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Id;
+import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.StoredDataView;
@@ -86,8 +88,12 @@ final class AdmissionScenario {
     }
 
     private static boolean hasProtectedZnode(ServerProcess process) {
-        return !List.of(Acl.OPEN_UNSAFE, Acl.READ_UNSAFE)
-                .containsAll(process.replica().state().tree().acls());
+        return process.replica().state().tree().acls().stream().anyMatch(AdmissionScenario::hidesData);
+    }
+
+    private static boolean hidesData(List<Acl> acl) {
+        return acl.stream()
+                .noneMatch(entry -> entry.id().equals(Id.ANYONE) && (entry.permissions() & Permissions.READ) != 0);
     }
 
     /** Returns whether a server has protected data, or leads a new ensemble that will. */
@@ -118,13 +124,17 @@ final class AdmissionScenario {
     }
 
     private static boolean protects(byte[] record) {
-        return TxnCodec.read(JuteReader.of(record)).txn() instanceof Txn.SetAcl set
-                && !set.acl().equals(Acl.OPEN_UNSAFE);
+        Txn txn = TxnCodec.read(JuteReader.of(record)).txn();
+        return (txn instanceof Txn.Multi multi ? multi.parts() : List.of(txn))
+                .stream()
+                        .anyMatch(part -> (part instanceof Txn.SetAcl set && hidesData(set.acl()))
+                                || (part instanceof Txn.Create create && hidesData(create.acl())));
     }
 
     /** Checks that a member may demand proofs from all servers. */
     void demandsProofs(SimulatedServer server) {
-        if (world.secrets.hasLegacyMember()) {
+        // Servers that have lost their data start a new ensemble.
+        if (world.secrets.hasLegacyMember() && !world.majorityLost) {
             throw server.breaks("L29", "demands proofs during an upgrade");
         }
     }

@@ -134,7 +134,10 @@ final class ElectionLinks implements MemberLinks.Votes {
             @Override
             public void received(ElectionNotification response) {
                 connection.close(true);
-                process.enter(() -> process.node().called(other.id(), response));
+                process.enter(() -> {
+                    process.repair().voteReceived(other.id(), response);
+                    process.node().called(other.id(), response);
+                });
             }
 
             @Override

@@ -108,7 +108,7 @@ final class SecretScenario {
 
     private byte[] generateKey() {
         world.trace(0, "generates a secret", 0, 0);
-        if (world.checkers.history().txns().isEmpty()) {
+        if (world.checkers.history().txns().isEmpty() || world.majorityLost) {
             members.keySet().stream()
                     .filter(id -> members.get(id) == compatible)
                     .forEach(lateLegacyMembers::add);

@@ -245,7 +245,10 @@ final class SimulatedQuorumLink implements Endpoint<SimulatedQuorumLink.Item>, T
     }
 
     private void put(QuorumMessage message) {
-        process.repair().requireTrust("sends a quorum message");
+        // A challenge says nothing about the history.
+        if (!(message instanceof QuorumMessage.Challenge)) {
+            process.repair().requireTrust("sends a quorum message");
+        }
         observer.accept(message);
         if (message instanceof QuorumMessage.Proposal) {
             world.checkers.dispatch(checker -> checker.sends(server, name, message));
