@@ -11,6 +11,7 @@ module io.zookit.storagehost {
     exports io.zookit.storagehost.framed to
             io.zookit.tck;
     exports io.zookit.storagehost.layout;
+    exports io.zookit.storagehost.remote;
     exports io.zookit.storagehost.guard to
             io.zookit.kernel,
             io.zookit.server;

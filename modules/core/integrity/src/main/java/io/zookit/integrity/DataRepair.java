@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +54,7 @@ public final class DataRepair implements AutoCloseable {
     /** Present from when the startup finds damage until the files are replaced. */
     private volatile @Nullable DamageRecheck recheck;
 
+    private volatile @Nullable LongSupplier lease;
     private volatile boolean filesDamaged;
     private volatile boolean atRisk;
 
@@ -73,6 +75,21 @@ public final class DataRepair implements AutoCloseable {
     /** Returns the storage for the rest of the server. Its parts other than the log must be fetched for each use. */
     public Storage storage() {
         return storage;
+    }
+
+    /**
+     * Records that the storage may be served only under a lease. Call this before the pipeline is built.
+     *
+     * @param terms returns 0 without a valid lease, and otherwise a positive number that changes after each lapse. It must not block. If it
+     *     throws, the server stops
+     */
+    public void requireLease(LongSupplier terms) {
+        lease = terms;
+    }
+
+    /** See {@link #requireLease}. */
+    public @Nullable LongSupplier lease() {
+        return lease;
     }
 
     public IntegrityOptions options() {

@@ -115,7 +115,8 @@ final class PluginAssembler {
                 attribution,
                 surroundings.serverName(),
                 new LoadedPlugins(Set.copyOf(chosen.keySet()), discovery, source),
-                List.copyOf(resolvedSettings));
+                List.copyOf(resolvedSettings),
+                storages.remote());
     }
 
     /** Returns whether all kinds are loaded, as for a server. A tool may load only some. */

@@ -39,6 +39,7 @@ import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.storagehost.StorageSelection;
 import io.zookit.storagehost.guard.GuardedStorage;
+import io.zookit.storagehost.remote.RemoteStorage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,6 +76,7 @@ public final class Plugins {
     private final String serverName;
     private final PluginSource loaded;
     private final List<PluginSettings> settings;
+    private final Optional<RemoteStorage> remoteStorage;
 
     Plugins(
             Map<DiscoveredPlugin, Object> instances,
@@ -84,7 +86,9 @@ public final class Plugins {
             StackAttribution attribution,
             String serverName,
             PluginSource loaded,
-            List<PluginSettings> settings) {
+            List<PluginSettings> settings,
+            Optional<RemoteStorage> remoteStorage) {
+        this.remoteStorage = remoteStorage;
         this.settings = settings;
         this.loaded = loaded;
         this.instances = instances;
@@ -115,8 +119,17 @@ public final class Plugins {
      * @throws StartException if the configuration or the storage plugin is invalid
      */
     public static Storage loadStorage(Config config, PluginSource source, Surroundings surroundings) {
-        return load(config, source, surroundings, EnumSet.of(PluginKind.STORAGE))
-                .storage();
+        return ofStorage(config, source, surroundings).storage();
+    }
+
+    /** Like {@link #loadStorage}, for a caller that also needs the {@link #remoteStorage}. */
+    public static Plugins ofStorage(Config config, PluginSource source, Surroundings surroundings) {
+        return load(config, source, surroundings, EnumSet.of(PluginKind.STORAGE));
+    }
+
+    /** Returns the innermost layer of the storage, if that keeps its data in a database. */
+    public Optional<RemoteStorage> remoteStorage() {
+        return remoteStorage;
     }
 
     /**

@@ -130,7 +130,8 @@ public final class Inspection {
             Optional<Wait> obstacle = facts.currentWait().filter(wait -> !wait.equals(Wait.ELECTING));
             return new Health(
                     excludesQuorum && facts.hasLostQuorum() && !facts.isDraining(),
-                    "there is no leader" + reads
+                    (facts.currentWait().isEmpty() ? "the server has no lease of its database" : "there is no leader")
+                            + reads
                             + obstacle.map(wait -> ". " + WaitMessage.of(wait)).orElse(""));
         }
         if (facts.isDraining()) {

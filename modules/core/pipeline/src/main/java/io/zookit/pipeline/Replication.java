@@ -49,6 +49,9 @@ sealed interface Replication extends WriteRoute permits StandalonePipeline, Memb
     /** Continues earlier requests, before new ones start. */
     default void continueRequests(long nowMillis) {}
 
+    /** Runs after the requests of a cycle have been received, and before any of them starts. */
+    default void requestsReceived() {}
+
     /** Runs the periodic tasks and timeouts, after new requests have started. */
     void runTimers(long nowMillis);
 

@@ -117,6 +117,7 @@ final class RequestPipeline implements EventPoller.Handler<RequestEvent>, Reques
         // New requests, which arrive in onEvent and then in startNext.
         takeCommands();
         pollRequestRing();
+        replication.requestsReceived();
         scheduler.run(duties.closed::removeIfClosing);
         duties.closed.poll();
         sessions.touchActive();

@@ -13,16 +13,24 @@ import io.zookit.pipeline.memory.monitor.OwnDataBudget;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.session.StandaloneSessions;
 import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects the pipeline to a consensus that commits each transaction as soon as it is durable. The transactions of a cycle are staged, and
  * enter the log ring together at its end.
  */
 final class StandalonePipeline implements Replication, Replica {
+    private static final Logger LOG = LoggerFactory.getLogger(StandalonePipeline.class);
+    private static final long LEASE_CHECK_MILLIS = 100;
+
     private final StateComponents state;
     private final LogComponents log;
     private final WriteComponents writes;
@@ -31,6 +39,15 @@ final class StandalonePipeline implements Replication, Replica {
     private final ApplyStage apply;
     private final Extensions extensions;
     private final DataBudget dataBudget;
+    private final ReplyStage replies;
+
+    /** Returns the current term of the lease, if the storage has one. */
+    private final @Nullable LongSupplier lease;
+
+    /** The term of the lease in which this server serves, 0 while it has no lease, or -1 until it has started. */
+    private long leaseTerm = -1;
+
+    private long epoch;
 
     /** @param mismatchZxid the first transaction whose digest differed during the recovery, or 0 */
     StandalonePipeline(
@@ -44,6 +61,8 @@ final class StandalonePipeline implements Replication, Replica {
         this.log = log;
         this.writes = writes;
         responses = output.responses;
+        replies = output.replies;
+        lease = state.parts.repair().lease();
         SessionTracker tracker = writes.newTracker((connection, session, nowNanos) -> {});
         sessions = new StandaloneSessions(
                 state.server,
@@ -72,11 +91,17 @@ final class StandalonePipeline implements Replication, Replica {
     @Override
     public void roleChanged(Role role, long epoch) {
         state.tasks.addAndSchedule(() -> {
-            state.server.role().become(role, epoch);
-            long nowMillis = state.server.clock().monotonicMillis();
-            sessions.tracker().begin(nowMillis);
-            writes.reaper.begin(nowMillis);
+            this.epoch = epoch;
+            leaseTerm = lease == null ? 1 : Math.max(1, lease.getAsLong());
+            begin(role);
         });
+    }
+
+    private void begin(Role role) {
+        state.server.role().become(role, epoch);
+        long nowMillis = state.server.clock().monotonicMillis();
+        sessions.tracker().begin(nowMillis);
+        writes.reaper.begin(nowMillis);
     }
 
     @Override
@@ -111,6 +136,27 @@ final class StandalonePipeline implements Replication, Replica {
         responses.respondOrQueue(connection, request, writes.proposals.lastZxid());
     }
 
+    /** A request that has arrived before a check of a valid lease cannot miss a successor's write, however late its response is. */
+    @Override
+    public void requestsReceived() {
+        long term = lease == null || leaseTerm < 0 ? leaseTerm : lease.getAsLong();
+        if (term == leaseTerm) {
+            return;
+        }
+        if (leaseTerm != 0) {
+            LOG.warn("The lease of the database has ended. Disconnecting all clients until it is renewed");
+            state.server.role().become(Role.LOOKING, epoch);
+            sessions.tracker().end();
+            writes.reaper.end();
+            state.server.connections().forEach(replies::disconnect);
+        }
+        leaseTerm = term;
+        if (term != 0) {
+            LOG.info("The lease of the database is renewed. Serving clients, and restarting all session timeouts");
+            begin(Role.LEADING);
+        }
+    }
+
     @Override
     public void runTimers(long nowMillis) {
         sessions.tracker().run(nowMillis);
@@ -119,7 +165,9 @@ final class StandalonePipeline implements Replication, Replica {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return Math.min(sessions.tracker().nextDeadlineMillis(nowMillis), writes.reaper.nextDeadlineMillis(nowMillis));
+        long next =
+                Math.min(sessions.tracker().nextDeadlineMillis(nowMillis), writes.reaper.nextDeadlineMillis(nowMillis));
+        return lease == null ? next : Math.min(next, nowMillis + LEASE_CHECK_MILLIS);
     }
 
     @Override

@@ -87,6 +87,8 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         var _ = plugins.storage().archive();
         Stream.concat(warnings.stream(), directory.purgeWarning().stream())
                 .forEach(text -> problems.add(Problem.warning(text + ".")));
+        plugins.remoteStorage()
+                .ifPresent(remote -> problems.add(new Problem(Problem.Severity.NOTE, remote.backupAdvice() + ".")));
         SessionSecret.rollbackNote(directory.config(), plugins.storage())
                 .ifPresent(text -> problems.add(new Problem(Problem.Severity.NOTE, text)));
         byte[] admission =

@@ -275,6 +275,7 @@ final class Assessment {
     private boolean isPartialView() {
         return config == null
                 && observations.size() < ASSUMED_MEMBERS_MIN
+                && observations.stream().allMatch(it -> it.report().details().database() == null)
                 && (leader == null || !leader.hasRole(Role.STANDALONE));
     }
 

@@ -251,6 +251,7 @@ public record EnsembleStatus(
         fields.put("version", report.software().version());
         fields.put("commit", report.software().commit());
         fields.put("storage", report.software().storage());
+        fields.put("database", report.details().database());
         fields.put("clients", report.service().clients());
         fields.put("znodes", report.data().znodes());
         fields.put("heap_headroom_bytes", report.details().heapHeadroomBytes());

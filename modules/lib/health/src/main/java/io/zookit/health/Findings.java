@@ -66,7 +66,9 @@ public final class Findings {
         String state = report.role() == Role.STANDALONE
                 ? "runs standalone, without its server.N entries"
                 : "is running but has no leader";
-        if (report.awaitsRepair()) {
+        if (report.details().database() != null) {
+            state = "has no lease of its database. Its log has the cause";
+        } else if (report.awaitsRepair()) {
             Long readable = report.data().readableZxid();
             state = (report.data().integrity() == Integrity.DAMAGED ? "has corrupt data" : "has diverged data")
                     + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")

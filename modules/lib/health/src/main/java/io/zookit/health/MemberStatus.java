@@ -221,6 +221,7 @@ public record MemberStatus(
      * @param heapHeadroomBytes the bytes by which the data can grow before writes are rejected
      * @param heapLimitBytes the size of the data at which writes are rejected
      * @param diskHeadroomBytes the bytes that can be written to disk before writes are rejected
+     * @param database the location of the data, if that is not on the member's disk
      * @param historySeconds the age of the oldest state that the member's history can show
      * @param certificateSeconds the time until the first of the member's certificates expires; negative after that
      * @param quorumCertificateSeconds the same for the certificate that the member needs to connect to other members
@@ -235,6 +236,7 @@ public record MemberStatus(
             @Nullable Long heapHeadroomBytes,
             @Nullable Long heapLimitBytes,
             @Nullable Long diskHeadroomBytes,
+            @Nullable String database,
             @Nullable Long historySeconds,
             @Nullable Long certificateSeconds,
             @Nullable Long quorumCertificateSeconds,

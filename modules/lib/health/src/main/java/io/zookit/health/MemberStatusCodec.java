@@ -191,6 +191,7 @@ final class MemberStatusCodec {
                 number("heap_headroom_bytes"),
                 number("heap_limit_bytes"),
                 number("disk_headroom_bytes"),
+                text("database"),
                 number("history_seconds"),
                 number("certificate_seconds"),
                 number("quorum_certificate_seconds"),
@@ -360,6 +361,7 @@ final class MemberStatusCodec {
         put("heap_headroom_bytes", details.heapHeadroomBytes());
         put("heap_limit_bytes", details.heapLimitBytes());
         put("disk_headroom_bytes", details.diskHeadroomBytes());
+        put("database", details.database());
         put("history_seconds", details.historySeconds());
         put("certificate_seconds", details.certificateSeconds());
         put("quorum_certificate_seconds", details.quorumCertificateSeconds());

@@ -8,6 +8,8 @@ import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
+import io.zookit.spi.storage.RemoteStorageProvider;
+import io.zookit.spi.storage.StorageProvider;
 import io.zookit.storagehost.StorageAdapters;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +44,7 @@ public final class PluginUnderTest {
     }
 
     /**
-     * Creates a plugin that writes files, that is, a storage. A {@link ByteStorage} gets the server's formats on top.
+     * Creates a plugin that writes files, that is, a storage. A local or remote {@link ByteStorage} gets the server's formats on top.
      *
      * @param settings values by setting name, without the prefix; the other settings have their defaults
      * @param data the directory for snapshots and values
@@ -52,9 +54,9 @@ public final class PluginUnderTest {
      */
     public static <T> T create(PluginProvider<T> provider, Map<String, String> settings, Path data, Path log) {
         PluginContext context = new ContractContext(provider, settings, ServerClock.system(), data, log);
-        if (provider instanceof ByteStorageProvider bytes) {
+        if (provider instanceof ByteStorageProvider || provider instanceof RemoteStorageProvider) {
             @SuppressWarnings("unchecked") // Such a provider creates a Storage.
-            T storage = (T) StorageAdapters.create(bytes, context);
+            T storage = (T) StorageAdapters.create((StorageProvider) provider, context);
             return storage;
         }
         return provider.create(context);

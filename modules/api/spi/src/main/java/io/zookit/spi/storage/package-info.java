@@ -1,6 +1,7 @@
 /**
  * Interfaces for storage plugins, which store the transaction log, the snapshots and a few small values. Most plugins
- * implement {@link io.zookit.spi.storage.ByteStorage}. The rest of this text is for a plugin that implements
+ * implement {@link io.zookit.spi.storage.ByteStorage}, or {@link io.zookit.spi.storage.RemoteByteStorage} for a database
+ * server. The rest of this text is for a plugin that implements
  * {@link io.zookit.spi.storage.Storage} itself.
  *
  * <p><b>Lifecycle.</b> Access no file before {@code open}, which must lock the directories, for example with

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * The role that the consensus has given this server. Only the state thread changes it; any thread may read it.
  *
- * <p>The period between two role changes is called a <em>term</em>. Each client connection belongs to one term. A standalone server has
- * only one, in which it leads.
+ * <p>The period between two role changes is called a <em>term</em>. Each client connection belongs to one term. A standalone server
+ * leads, except while it has no lease of its database.
  */
 public class ServerRole {
     private final AtomicInteger term = new AtomicInteger();
@@ -41,7 +41,7 @@ public class ServerRole {
         return role;
     }
 
-    /** Returns whether this is the only server, so that its role never ends and its clients have no other. */
+    /** Returns whether this is the only server, so that its clients have no other. */
     public boolean isStandalone() {
         return true;
     }

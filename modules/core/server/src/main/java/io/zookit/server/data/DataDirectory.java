@@ -26,12 +26,15 @@ import io.zookit.storagehost.layout.StorageOwnership;
 import io.zookit.storagehost.layout.StorageResolver;
 import io.zookit.storagehost.layout.StoredData;
 import io.zookit.storagehost.layout.VolumeCheck;
+import io.zookit.storagehost.remote.RemoteStorage;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,11 +63,19 @@ public final class DataDirectory {
     /** The scan that has selected the storage. A startup checks it instead of listing a large directory again. */
     private final @Nullable DirectoryInventory selectingScan;
 
+    /** The first remote storage of each location that this object or a derived one has loaded. Later ones share its lease. */
+    private final Map<String, RemoteStorage> leases;
+
     public DataDirectory(Config config, PluginSource source) {
-        this(config, source, null);
+        this(config, source, null, new ConcurrentHashMap<>());
     }
 
-    private DataDirectory(Config config, PluginSource source, @Nullable DirectoryInventory selectingScan) {
+    private DataDirectory(
+            Config config,
+            PluginSource source,
+            @Nullable DirectoryInventory selectingScan,
+            Map<String, RemoteStorage> leases) {
+        this.leases = leases;
         this.config = config;
         this.source = source;
         this.scanner = new DirectoryScanner(config);
@@ -73,7 +84,7 @@ public final class DataDirectory {
 
     /** Returns the directories of another configuration, with the same plugins. */
     public DataDirectory with(Config other) {
-        return new DataDirectory(other, source);
+        return new DataDirectory(other, source, null, leases);
     }
 
     /** Returns another storage in the same directories, with the same {@code storage.*} keys. */
@@ -92,7 +103,7 @@ public final class DataDirectory {
             return this;
         }
         DirectoryInventory found = scan();
-        return new DataDirectory(read(() -> StorageResolver.select(config, found)), source, found);
+        return new DataDirectory(read(() -> StorageResolver.select(config, found)), source, found, leases);
     }
 
     public Config config() {
@@ -156,6 +167,13 @@ public final class DataDirectory {
                     : directory.scan();
         } catch (IOException unreadable) {
             throw refusal.apply(unsearchable(unreadable));
+        }
+        if (directory.database().isPresent()) {
+            Decision.ofRemote(storage(), found, VolumeCheck.problem(config, found))
+                    .ifPresent(cause -> {
+                        throw refusal.apply(new DirectoryMessages(directory).describe(cause));
+                    });
+            return List.of();
         }
         DirectoryFacts facts = read(() -> scanner.inspect(found));
         Optional<Refusal> missingWrites = read(
@@ -227,9 +245,23 @@ public final class DataDirectory {
         return read(() -> ownership().paths(storage()));
     }
 
-    /** Returns whether the selected storage has any path. Before the first transaction, that is the only sign of its use. */
+    /** Returns whether the selected storage has any path, or a database instead. Before the first transaction, that is the only sign of its use. */
     public boolean hasFolder() {
-        return !paths().isEmpty();
+        return !paths().isEmpty() || database().isPresent();
+    }
+
+    /** Returns the location of the selected storage, if that is a database. Needs no connection. */
+    public Optional<String> database() {
+        try {
+            return StorageOwnership.isStandard(StorageSelection.format(config).getFirst())
+                    ? Optional.empty()
+                    : withoutWrappers()
+                            .loadPlugins(Surroundings.ofMachine("tool"))
+                            .remoteStorage()
+                            .map(Storage::location);
+        } catch (StartException reportedByTheNextLoad) {
+            return Optional.empty();
+        }
     }
 
     /** Like {@link #paths}, with {@code version-2/mapdb-1} in place of its parent. */
@@ -251,7 +283,14 @@ public final class DataDirectory {
 
     /** Loads the storage plugin without opening it. */
     public Storage load(Surroundings surroundings) {
-        return Plugins.loadStorage(config, source, surroundings);
+        return loadPlugins(surroundings).storage();
+    }
+
+    Plugins loadPlugins(Surroundings surroundings) {
+        Plugins plugins = Plugins.ofStorage(config, source, surroundings);
+        plugins.remoteStorage()
+                .ifPresent(remote -> remote.shareLease(leases.computeIfAbsent(remote.location(), _ -> remote)));
+        return plugins;
     }
 
     /** Returns whether {@link OpenData.Access#UNLOCKED} changes nothing, and works beside a running server. */
@@ -343,7 +382,7 @@ public final class DataDirectory {
 
     /** Returns the procedure that replaces the data of the selected storage. */
     public DataReplacement replacement() {
-        return new DirectoryReplacement(this, false);
+        return database().isPresent() ? new RemoteReplacement(this) : new DirectoryReplacement(this, false);
     }
 
     interface Reading<T> {

@@ -52,6 +52,16 @@ public sealed interface Decision {
                 .orElse(isAlone ? new Start(content) : new Compare());
     }
 
+    /** Returns why a server on a database must not start. Empty directories never are a reason. */
+    static Optional<Refusal> ofRemote(String storage, DirectoryInventory found, Optional<Refusal> volumeProblem) {
+        return volumeProblem
+                .filter(problem -> !(problem instanceof Refusal.NotMounted empty && empty.exists()))
+                .or(() -> found.othersWithData(storage).stream()
+                        .findFirst()
+                        .map(found::copyOf)
+                        .map(Refusal.LocalData::new));
+    }
+
     /** Applies the first rules, for files that are partly moved. The other rules do not bind a tool, which may choose among several storages. */
     static Optional<Decision> ofPlacement(DirectoryFacts.Placement placement) {
         return placement

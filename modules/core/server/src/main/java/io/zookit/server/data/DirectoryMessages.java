@@ -55,6 +55,10 @@ record DirectoryMessages(DataDirectory directory) {
                 "the only snapshot in " + foldersOf(copy)
                         + " has no data, and there is no transaction log. Restore the files log.* too, or correct dataLogDir. To start without data, delete snapshot.0000000000000000.";
             case Refusal.OtherStorage(StoredCopy hidden) -> hiddenData(hidden);
+            case Refusal.LocalData(StoredCopy copy) ->
+                foldersOf(copy) + " holds the data of " + copy.storage()
+                        + ", which a server on a database would ignore." + " Convert it (zkTool.sh convert "
+                        + copy.storage() + ":PATH/zoo.cfg PATH/zoo.cfg), or move it out of the data directories.";
             case Refusal.SeveralStorages(DirectoryInventory found) -> severalStorages(found);
             case Refusal.ApacheLogLost(Path snapshots, boolean hasState) -> lostApacheLog(snapshots, hasState);
             case Refusal.WrittenAfterConversion(Path source) ->

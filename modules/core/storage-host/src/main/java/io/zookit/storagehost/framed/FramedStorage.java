@@ -32,6 +32,10 @@ public final class FramedStorage implements Storage {
     private final List<String> repairs = new CopyOnWriteArrayList<>();
     private final Consumer<CorruptStorageException> onDamagedWrite;
     private final Runnable verifyFiles;
+
+    /** Describes data that is not in the directories. */
+    private @Nullable String remoteLocation;
+
     private boolean needsClosing;
     private boolean writable;
     private volatile @Nullable FramedArchive archive;
@@ -43,6 +47,12 @@ public final class FramedStorage implements Storage {
     /** Creates the unopened storage. The plugin receives the two directories. */
     public FramedStorage(ByteStorage plugin, Path data, Path logDirectory, ServerClock clock) {
         this(plugin, data, logDirectory, clock, damage -> {}, () -> {});
+    }
+
+    /** Creates the unopened storage of a plugin that needs no directories. */
+    public FramedStorage(ByteStorage plugin, String location, ServerClock clock) {
+        this(plugin, Path.of(""), Path.of(""), clock);
+        remoteLocation = location;
     }
 
     /**
@@ -83,15 +93,15 @@ public final class FramedStorage implements Storage {
 
     /** Opens the engine, and leaves an incomplete write in place. {@link #open} may follow. */
     public synchronized void openForReading() {
-        PluginCalls inData = new PluginCalls(plugin, guard, data, onDamagedWrite, verifyFiles);
+        PluginCalls inData = new PluginCalls(plugin, guard, locationOr(data), onDamagedWrite, verifyFiles);
         needsClosing = true;
         inData.run("open the storage", () -> plugin.open(data, logDirectory));
         ChecksummedValues values = new ChecksummedValues(plugin, inData);
         Blobs segments = new Blobs(
                 inData.read("get the log", plugin::log),
-                new PluginCalls(plugin, guard, logDirectory, onDamagedWrite, verifyFiles));
+                new PluginCalls(plugin, guard, locationOr(logDirectory), onDamagedWrite, verifyFiles));
         // A failed snapshot does not stop the server, so it must not keep the server from starting either.
-        PluginCalls snapshotCalls = new PluginCalls(plugin, guard, data, damage -> {}, verifyFiles);
+        PluginCalls snapshotCalls = new PluginCalls(plugin, guard, locationOr(data), damage -> {}, verifyFiles);
         Blobs dataBlobs = new Blobs(inData.read("get the snapshots", plugin::snapshots), snapshotCalls);
         FramedSnapshots snapshots = new FramedSnapshots(dataBlobs, values, clock, repairs);
         // Even if the log turns out to be corrupt, a member needs its epochs, and a salvage needs the intact records.
@@ -134,7 +144,11 @@ public final class FramedStorage implements Storage {
 
     @Override
     public String location() {
-        return data + " and " + logDirectory;
+        return locationOr(data + " and " + logDirectory);
+    }
+
+    private String locationOr(Object directories) {
+        return remoteLocation == null ? directories.toString() : remoteLocation;
     }
 
     @Override

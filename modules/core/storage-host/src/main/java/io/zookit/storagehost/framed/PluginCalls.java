@@ -5,7 +5,6 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storagehost.guard.CallGuard;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 record PluginCalls(
         ByteStorage plugin,
         CallGuard guard,
-        Path location,
+        String location,
         Consumer<CorruptStorageException> onDamagedWrite,
         Runnable verifyFiles) {
     private static final int CAUSES_MAX = 16;

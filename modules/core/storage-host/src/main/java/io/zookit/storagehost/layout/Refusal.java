@@ -40,6 +40,9 @@ public sealed interface Refusal {
     /** The server would not serve a copy, and has no other data. */
     record OtherStorage(StoredCopy hidden) implements Refusal {}
 
+    /** The selected storage is remote, and the directories have the data of a local one. */
+    record LocalData(StoredCopy copy) implements Refusal {}
+
     /** Another storage has data too, which may have any history. */
     record SeveralStorages(DirectoryInventory found) implements Refusal {}
 

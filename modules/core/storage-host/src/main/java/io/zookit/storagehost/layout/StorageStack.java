@@ -1,9 +1,11 @@
 package io.zookit.storagehost.layout;
 
 import io.zookit.config.Config;
+import io.zookit.config.Mode;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.storage.ForwardingStorage;
+import io.zookit.spi.storage.RemoteStorageProvider;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageCodecProvider;
 import io.zookit.spi.storage.StorageException;
@@ -12,6 +14,7 @@ import io.zookit.spi.storage.StorageWrapperProvider;
 import io.zookit.storagehost.Directories;
 import io.zookit.storagehost.StorageAdapters;
 import io.zookit.storagehost.StorageSelection;
+import io.zookit.storagehost.remote.RemoteStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +30,7 @@ public final class StorageStack {
     private final int codecs;
     private final MapdbLayout layout;
     private @Nullable Storage top;
+    private @Nullable RemoteStorage remote;
 
     public StorageStack(Config config) {
         this.config = config;
@@ -71,12 +75,20 @@ public final class StorageStack {
      */
     public Storage create(StorageProvider provider, PluginContext context, Supplier<PluginContext> unreported) {
         int layer = layers.indexOf(provider.id());
+        if (provider instanceof RemoteStorageProvider && config.mode() == Mode.QUORUM) {
+            throw new SettingException(
+                    "plugin.storage: a member of an ensemble cannot use " + provider.id()
+                            + ", because members that share a database have no independent copies. Remove the server.N entries, or use a local storage.");
+        }
         if (top == null) {
-            return StorageAdapters.create(provider, context, unreported);
+            Storage innermost = StorageAdapters.create(provider, context, unreported);
+            remote = innermost instanceof RemoteStorage database ? database : null;
+            return innermost;
         }
         if (layer <= codecs && provider instanceof StorageCodecProvider codec) {
-            Storage inner =
-                    layer == 1 ? new Nested(top, List.of(context.dataDirectory(), context.logDirectory())) : top;
+            Storage inner = layer == 1 && remote == null
+                    ? new Nested(top, List.of(context.dataDirectory(), context.logDirectory()))
+                    : top;
             return StorageAdapters.encoded(
                     inner, codec.id(), Objects.requireNonNull(codec.codec(context), "codec returned null"));
         }
@@ -86,6 +98,11 @@ public final class StorageStack {
         throw new SettingException(
                 "the plugin " + provider.id() + " is not a storage " + (layer <= codecs ? "codec" : "wrapper")
                         + ". Write plugin.storage=CODEC+STORAGE and plugin.storageWrappers=WRAPPER.");
+    }
+
+    /** Returns the innermost layer, if that keeps its data in a database. */
+    public Optional<RemoteStorage> remote() {
+        return Optional.ofNullable(remote);
     }
 
     /** Sets the storage that the next layer wraps. */

@@ -15,7 +15,9 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.health.Fields;
 import io.zookit.health.QueryException;
 import io.zookit.model.Zxid;
+import io.zookit.server.data.DataDirectory;
 import io.zookit.server.data.OpenData;
+import io.zookit.server.data.RemoteReplacement;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageInventory;
@@ -99,6 +101,11 @@ public final class PurgeCommand extends ToolCommand {
                     + " before it, including the history. Cannot be combined with -n.")
     private boolean reclaim;
 
+    @Option(
+            names = "--set-aside",
+            description = "With LOCATION: only delete the old copies that were set aside in its database.")
+    private boolean setAside;
+
     @Option(names = "--member", paramLabel = "ID", description = "Without LOCATION: purge only this member.")
     private @Nullable Long member;
 
@@ -118,7 +125,9 @@ public final class PurgeCommand extends ToolCommand {
     public Integer call() throws InterruptedException {
         checkOptions();
         try {
-            if (place == null) {
+            if (setAside) {
+                deleteSetAside();
+            } else if (place == null) {
                 purgeEnsemble();
             } else {
                 purgeFiles(DataLocation.parse(place, context()));
@@ -127,6 +136,16 @@ public final class PurgeCommand extends ToolCommand {
         } finally {
             out().flush();
         }
+    }
+
+    private void deleteSetAside() {
+        DataDirectory data =
+                place == null ? null : DataLocation.parse(place, context()).directory();
+        if (data == null || reclaim || data.database().isEmpty()) {
+            throw invalid(
+                    "--set-aside needs the zoo.cfg of a server on a database, and no --reclaim. Delete local data.until-TIME yourself");
+        }
+        out().println("Deleted " + new RemoteReplacement(data).deleteSetAside() + " bytes of old copies.");
     }
 
     private void purgeEnsemble() throws InterruptedException {

@@ -202,7 +202,7 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
     public void requireDirectories() {
         requireFilesInPlace();
         for (Path root : directory.roots()) {
-            if (!Files.isDirectory(root)) {
+            if (!Files.isDirectory(root) && directory.database().isEmpty()) {
                 throw new ToolException(root + " does not exist: " + text + " contains no data");
             }
         }
@@ -229,6 +229,10 @@ public record DataLocation(String text, DataDirectory directory, Config server) 
     }
 
     public ToolException noData() {
+        if (directory.database().isPresent()) {
+            return new ToolException(
+                    text + ": there is no data in " + directory.database().orElseThrow());
+        }
         Optional<String> placeholder = directory.scan().placeholderWithoutLog();
         if (placeholder.isPresent()) {
             return new ToolException(placeholder.get());

@@ -32,11 +32,19 @@ public final class StorageCopy {
 
     /**
      * Opens a copy, passes it to a function, and deletes it. A storage whose files are unknown is opened in place, which
-     * fails while its server runs.
+     * fails while its server runs. A database is read through its view.
      *
      * @param mayBeDamaged whether the function can read the archive of a storage that fails to open
      */
     public static <T> T read(DataLocation place, boolean mayBeDamaged, Function<Storage, T> reader) {
+        if (place.directory().database().isPresent()) {
+            try (OpenData view = place.directory().open(OpenData.Access.UNLOCKED)) {
+                if (view.inspected().isEmpty()) {
+                    throw place.noData();
+                }
+                return reader.apply(view.storage());
+            }
+        }
         if (!place.directory().hasFolder()) {
             try (OpenData opened = place.read()) {
                 return reader.apply(opened.storage());

@@ -21,7 +21,11 @@ record ConversionTarget(DataLocation origin, DataLocation target, boolean setAsi
     void requireReplaceable(Storage source) {
         target.requireFilesInPlace();
         boolean inPlace = origin.isBeside(target);
-        if (inPlace && !flattens && origin.storage().equals(target.storage())) {
+        Optional<String> database = target.directory().database();
+        if (database.isPresent() && database.equals(origin.directory().database())) {
+            throw new ToolException("both locations name the same data in " + database.get() + "; nothing was changed");
+        }
+        if (inPlace && !flattens && database.isEmpty() && origin.storage().equals(target.storage())) {
             throw new ToolException(
                     origin.text() + " already has the storage engine " + target.storage() + "; nothing was changed");
         }

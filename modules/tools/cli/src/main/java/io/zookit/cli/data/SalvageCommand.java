@@ -46,6 +46,9 @@ public final class SalvageCommand extends RebuildCommand {
                             + " If they have lost it too, use force-quorum. If you have restored its files from a copy"
                             + " of a running server, add --restored. Nothing was changed.");
         }
+        if (restored && location.directory().database().isPresent()) {
+            throw EnsembleAccess.refusal("--restored applies only to local files. Omit it. Nothing was changed.");
+        }
         ReadableData data = read(location);
         if (data.lostState().isEmpty()) {
             throw EnsembleAccess.refusal("The data is complete, so there is nothing to salvage. Nothing was changed.");

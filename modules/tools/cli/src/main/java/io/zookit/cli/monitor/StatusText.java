@@ -73,6 +73,10 @@ final class StatusText {
                 .filter(member -> member.state() == MemberState.SERVING && member.detail() != null)
                 .forEach(member -> lines.add("  Note on " + member.name() + ": " + member.detail() + "."));
         status.outsiders().forEach(outsider -> lines.add("  Note: " + outsider.text()));
+        status.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.report().details().database()))
+                .forEach(location -> lines.add(
+                        "  Note: the data is in " + location + ". Back up that database, or use zkTool.sh backup."));
         differingStorages(status.members()).ifPresent(lines::add);
         List<Plan> plans = Planner.plans(status);
         for (int i = 0; i < plans.size(); i++) {

@@ -229,7 +229,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
 
     /**
      * Returns the bytes that can be written before writes are rejected, or {@link Long#MAX_VALUE} if the check is
-     * disabled.
+     * disabled or the storage reports no free space.
      */
     public long bytesBeforeFloor() {
         return aboveFloor(estimatedFreeBytes());
@@ -251,7 +251,8 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     }
 
     private long aboveFloor(long freeBytes) {
-        return floor.bytesMax() == 0 ? Long.MAX_VALUE : Math.max(0, freeBytes - floorBytes);
+        boolean isUnlimited = Math.min(free.snapshotBytes(), free.logBytes()) == Long.MAX_VALUE;
+        return floor.bytesMax() == 0 || isUnlimited ? Long.MAX_VALUE : Math.max(0, freeBytes - floorBytes);
     }
 
     /** Returns whether client writes must be rejected. */
