@@ -100,6 +100,8 @@
         <jackson.version>3.3.1</jackson.version>
         <jline.version>4.7.1</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
+        <postgresql.version>42.7.15</postgresql.version>
+        <checker-qual.version>4.5.0</checker-qual.version>
         <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
         <prometheus.version>1.10.0</prometheus.version>
 
@@ -783,6 +785,7 @@
                 <module>modules/testing/local-server</module>
                 <module>modules/testing/apache-server</module>
                 <module>modules/testing/ports</module>
+                <module>modules/testing/postgres-server</module>
                 <module>modules/testing/simulator</module>
                 <module>modules/testing/junit</module>
                 <module>modules/testing/test-server</module>

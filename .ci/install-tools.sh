@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets OLD_BASH.
+# Installs the missing programs that the linters and tests need. Source it: it extends PATH, and sets OLD_BASH and POSTGRES_BIN.
 
 if [ "$(id -u)" != 0 ]; then
   echo "Run this as root: some tests switch users and create network namespaces. Other users can run mvn verify -Ppremerge or .ci/full." >&2
@@ -47,6 +47,12 @@ fi
 if [ "${part-plugins}" = plugins ] && ! command -v gradle > /dev/null; then
   install_from_conda_forge gradle gradle=9.3.1
   export PATH="$PATH:$tools/gradle/bin"
+fi
+
+# PostgreSQL refuses to run as root, and its user cannot read root's home directory. Debian's package would start a service.
+if [ -z "${POSTGRES_BIN:-}" ]; then
+  tools=/var/cache/zookit-ci install_from_conda_forge postgres postgresql=18.6
+  export POSTGRES_BIN=/var/cache/zookit-ci/postgres/bin
 fi
 
 if [ -z "${OLD_BASH:-}" ]; then

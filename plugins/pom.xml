@@ -146,6 +146,7 @@
             </activation>
             <modules>
                 <module>storage-encrypted</module>
+                <module>storage-postgres</module>
                 <module>auth-jwt</module>
                 <module>authorization-file</module>
                 <module>example-auth-token</module>

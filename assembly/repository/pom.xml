@@ -62,6 +62,19 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-storage-postgres</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-assembly</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
@@ -246,12 +259,22 @@
                                         <filter token="DEPENDENCIES" value="${storage-encrypted.dependencies}"/>
                                     </filterset>
                                 </copy>
+                                <!-- Without its tests, which need a fixture of this project. -->
+                                <copy todir="${examples}/storage-postgres">
+                                    <fileset dir="${source}/plugins/storage-postgres" includes="src/main/**"/>
+                                </copy>
+                                <copy file="${source}/assembly/repository/target/example-pom.xml" tofile="${examples}/storage-postgres/pom.xml">
+                                    <filterset>
+                                        <filter token="NAME" value="storage-postgres"/>
+                                        <filter token="DEPENDENCIES" value="&lt;dependency&gt;&lt;groupId&gt;org.postgresql&lt;/groupId&gt;&lt;artifactId&gt;postgresql&lt;/artifactId&gt;&lt;version&gt;${postgresql.version}&lt;/version&gt;&lt;/dependency&gt;"/>
+                                    </filterset>
+                                </copy>
 
                                 <!-- The optional plugins with their libraries, for zkAssemble.sh and zkTool.sh plugin install. -->
                                 <property name="optional" location="${project.build.directory}/optional-plugins"/>
                                 <delete dir="${optional}"/>
                                 <copy todir="${optional}">
-                                    <fileset dir="${source}/plugins" includes="auth-jwt/target/plugin/*,authorization-file/target/plugin/*,storage-encrypted/target/plugin/*,transport-selector/target/plugin/*"/>
+                                    <fileset dir="${source}/plugins" includes="auth-jwt/target/plugin/*,authorization-file/target/plugin/*,storage-encrypted/target/plugin/*,storage-postgres/target/plugin/*,transport-selector/target/plugin/*"/>
                                     <regexpmapper from="^([^/]+)/target/plugin/(.+)$" to="\1/\2" handledirsep="yes"/>
                                 </copy>
                             </target>

@@ -334,6 +334,11 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
+                <artifactId>zookit-storage-postgres</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
                 <artifactId>zookit-auth-jwt</artifactId>
                 <version>${project.version}</version>
             </dependency>

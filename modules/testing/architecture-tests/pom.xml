@@ -354,6 +354,20 @@
             <type>pom</type>
             <scope>test</scope>
         </dependency>
+        <!-- The compiler warns without the annotations of the PostgreSQL driver. -->
+        <dependency>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+            <version>${checker-qual.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-storage-postgres</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-auth-jwt</artifactId>

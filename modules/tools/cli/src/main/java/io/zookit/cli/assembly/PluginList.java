@@ -19,7 +19,7 @@ import java.util.TreeSet;
 record PluginList(Path file, List<Entry> plugins, Set<String> omitted) {
     /** Zookit's plugins that are not in the standard distribution. */
     static final Set<String> OPTIONAL =
-            Set.of("auth-jwt", "authorization-file", "storage-encrypted", "transport-selector");
+            Set.of("auth-jwt", "authorization-file", "storage-encrypted", "storage-postgres", "transport-selector");
 
     /**
      * One plugin.

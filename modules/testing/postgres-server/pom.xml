@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.zookit</groupId>
+        <artifactId>zookit</artifactId>
+        <version>2.0.0</version>
+        <relativePath>../../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>zookit-postgres-server</artifactId>
+    <name>Zookit modules: postgres-server</name>
+    <description>Runs a real PostgreSQL for tests, and a proxy that breaks its connections.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-ports</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+    </dependencies>
+</project>
