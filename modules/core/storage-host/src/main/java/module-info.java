@@ -11,7 +11,9 @@ module io.zookit.storagehost {
     exports io.zookit.storagehost.framed to
             io.zookit.tck;
     exports io.zookit.storagehost.layout;
-    exports io.zookit.storagehost.remote;
+    exports io.zookit.storagehost.remote to
+            io.zookit.kernel,
+            io.zookit.server;
     exports io.zookit.storagehost.guard to
             io.zookit.kernel,
             io.zookit.server;

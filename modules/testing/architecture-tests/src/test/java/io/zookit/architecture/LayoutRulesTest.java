@@ -465,6 +465,10 @@ class LayoutRulesTest {
                 String service = provides.service();
                 requiredContracts.addAll(contracts.get(service.substring(service.lastIndexOf('.') + 1)));
             }
+            // The server supplies the log, the snapshots and the values of a remote storage.
+            if (extended.contains("io.zookit.tck.RemoteStorageContract")) {
+                requiredContracts.removeAll(contracts.get("StorageProvider"));
+            }
             requiredContracts.stream()
                     .filter(contract -> !extended.contains("io.zookit.tck." + contract))
                     .forEach(contract -> violations.add(plugin + " has no test that extends " + contract));
