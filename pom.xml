@@ -36,6 +36,7 @@
         <module>modules/lib/tls</module>
         <module>modules/lib/sasl</module>
         <module>modules/lib/http</module>
+        <module>modules/lib/member-status</module>
         <module>modules/lib/health</module>
         <module>modules/core/kernel</module>
         <module>modules/core/config</module>
@@ -399,6 +400,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-watch</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-member-status</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

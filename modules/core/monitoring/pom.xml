@@ -33,7 +33,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-health</artifactId>
+            <artifactId>zookit-member-status</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -21,7 +21,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-health</artifactId>
+            <artifactId>zookit-member-status</artifactId>
         </dependency>
         <!-- The additions. An application may exclude any of them. -->
         <dependency>
@@ -32,6 +32,11 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-diagnostics</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-health</artifactId>
             <scope>runtime</scope>
         </dependency>
         <dependency>
@@ -138,9 +143,11 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
         </dependency>
+        <!-- Shared with the console, whose own dependency is provided. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-subtree</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>

@@ -27,5 +27,9 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-member-status</artifactId>
+        </dependency>
     </dependencies>
 </project>

@@ -17,7 +17,7 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-health</artifactId>
+            <artifactId>zookit-member-status</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -514,7 +514,7 @@ find_client_port() {
 
 status() {
   local classpath user_flags java_command=("$JAVA" -XX:-UsePerfData -Dslf4j.internal.verbosity=ERROR)
-  select_jars zookit-launchers zookit-config zookit-wire zookit-model zookit-health zookit-client zookit-tls zookit-spi slf4j-api zookit-json jackson-core
+  select_jars zookit-launchers zookit-config zookit-wire zookit-model zookit-member-status zookit-client zookit-tls zookit-spi slf4j-api zookit-json jackson-core
   # These variables also hold the server's heap, agents and JMX port, so only the properties for TLS are taken from them.
   local flag properties=()
   read_flags "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JVMFLAGS:-} ${_JAVA_OPTIONS:-}"

@@ -4,7 +4,7 @@
  */
 module io.zookit.monitoring {
     requires transitive io.zookit.operation;
-    requires transitive io.zookit.health;
+    requires transitive io.zookit.memberstatus;
     requires io.zookit.watch;
     requires org.slf4j;
     requires static org.jspecify;

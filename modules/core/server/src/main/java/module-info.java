@@ -8,16 +8,15 @@ module io.zookit.server {
     requires io.zookit.pipeline;
     requires io.zookit.session;
     requires io.zookit.spi;
-    requires io.zookit.health;
+    requires io.zookit.memberstatus;
     requires io.zookit.storagehost;
-    requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;
     requires java.management;
     requires jdk.management;
     requires static org.jspecify;
 
-    uses io.zookit.health.PlanSource;
+    uses io.zookit.memberstatus.EnsembleStatusSource.Provider;
 
     exports io.zookit.server;
     exports io.zookit.server.distribution to

@@ -12,7 +12,7 @@ module io.zookit.launchers {
     requires io.zookit.json;
     requires io.zookit.server;
     requires static io.zookit.shell;
-    requires io.zookit.health;
+    requires io.zookit.memberstatus;
     requires static org.jspecify;
     requires org.slf4j;
 

@@ -89,6 +89,7 @@ class LayoutIT {
                         "io.zookit.shell",
                         "io.zookit.spi",
                         "io.zookit.health",
+                        "io.zookit.memberstatus",
                         "io.zookit.storagehost",
                         "io.zookit.subtree",
                         "io.zookit.tls",

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.ZooCfg;
+import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -174,7 +176,7 @@ class AssembleIT {
                 List.of("transport-netty", "-termnal"),
                 "my.list:2",
                 "-termnal is not an optional part",
-                "-history, -diagnostics, -session-moves, -terminal, -tools, -docs, -deploy");
+                "-history, -diagnostics, -session-moves, -ensemble-status, -terminal, -tools, -docs, -deploy");
     }
 
     @Test
@@ -409,12 +411,37 @@ class AssembleIT {
             assertEquals(0, run.exitCode(), run.text());
             assertTrue(run.text().contains("kept lib/zookit-client-"), run.text());
             assertTrue(run.text().contains("kept lib/zookit-planner-"), run.text());
+            assertTrue(run.text().contains("kept lib/zookit-subtree-"), run.text());
             assertFalse(run.text().contains("kept lib/zookit-tls-"), run.text());
         }
         Distribution made = new Distribution(directory.resolve("made"));
         try (Member server = Member.standalone(made, directory.resolve("server"), settings);
                 Client client = Client.connect(server)) {
             assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-docs, true", "-ensemble-status, false"})
+    void onlyItsOwnLineOmitsTheEnsembleStatus(String line, boolean isKept) throws Exception {
+        int port = Ports.free();
+        String[] settings = {
+            "plugin.storage=memory", "plugin.auth=world", "admin.enableServer=true", "admin.serverPort=" + port
+        };
+        List<String> list = new ArrayList<>(SMALL);
+        list.addAll(List.of("admin", "-history", "-tools", line));
+        try (Running run = assemble(list, String.join("\n", settings))) {
+            assertEquals(0, run.exitCode(), run.text());
+        }
+        Distribution made = new Distribution(directory.resolve("made"));
+        String jars = Distribution.list(made.lib()).toString();
+        assertEquals(isKept, jars.contains("zookit-health-"), jars);
+        assertEquals(isKept, jars.contains("zookit-planner-"), jars);
+        assertFalse(jars.contains("zookit-subtree-"), jars);
+        try (Member _ = Member.standalone(made, directory.resolve("server"), settings)) {
+            assertEquals(isKept, HttpPage.get(port, "/commands").body().contains("ensemble_status"));
+            String status = HttpPage.get(port, "/commands/ensemble_status").body();
+            assertTrue(status.contains(isKept ? "\"members\"" : "Unknown command"), status);
         }
     }
 

@@ -17,7 +17,7 @@ import io.zookit.assembly.faults.FileFault;
 import io.zookit.assembly.faults.MemberFiles;
 import io.zookit.assembly.fixture.Application;
 import io.zookit.assembly.fixture.Waiting;
-import io.zookit.health.EnsembleConfig;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.planner.Remedy;
 import io.zookit.planner.RemedyAction;
 import io.zookit.ports.Ports;

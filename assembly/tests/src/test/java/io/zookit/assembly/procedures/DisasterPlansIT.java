@@ -12,7 +12,7 @@ import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Option;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.MemberStatus;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Option;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.WaitReason;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.zookit.diagnostics;
 
 import io.zookit.diagnostics.Usage.By;
 import io.zookit.diagnostics.Usage.Share;
-import io.zookit.health.Subtrees;
+import io.zookit.memberstatus.Subtrees;
 import io.zookit.monitoring.admin.ChunkedResult;
 import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.pipeline.state.ServerContext;

@@ -2,9 +2,9 @@ package io.zookit.planner;
 
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Setting;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Setting;
 import io.zookit.wire.ServerLine;
 import io.zookit.wire.WaitReason;
 import java.util.List;

@@ -10,9 +10,9 @@ import static io.zookit.planner.RemedyAction.STOP;
 import static io.zookit.planner.RemedyAction.WAIT;
 import static io.zookit.planner.RunningMembers.without;
 
-import io.zookit.health.EnsembleConfig;
-import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Integrity;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Integrity;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.Comparator;

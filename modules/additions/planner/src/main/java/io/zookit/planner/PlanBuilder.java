@@ -1,7 +1,7 @@
 package io.zookit.planner;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.Collection;

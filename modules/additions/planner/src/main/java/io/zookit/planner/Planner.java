@@ -21,10 +21,10 @@ import static io.zookit.wire.WaitReason.STORAGE_STALLED;
 import static io.zookit.wire.WaitReason.SYNCHRONIZING;
 import static io.zookit.wire.WaitReason.VOTERS_ABSTAIN;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.JoinFailure;
 import io.zookit.wire.WaitReason;

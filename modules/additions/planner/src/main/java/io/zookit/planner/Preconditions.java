@@ -1,7 +1,7 @@
 package io.zookit.planner;
 
-import io.zookit.health.Alarm;
-import io.zookit.health.MemberStatus.Release;
+import io.zookit.memberstatus.Alarm;
+import io.zookit.memberstatus.MemberStatus.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.zookit.planner;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Note;
-import io.zookit.health.MemberStatus.Release;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Note;
+import io.zookit.memberstatus.MemberStatus.Release;
+import io.zookit.memberstatus.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Fork;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Health;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.planner.EnsembleModel.Host;
 import io.zookit.planner.EnsembleModel.Write;
 import java.util.ArrayList;

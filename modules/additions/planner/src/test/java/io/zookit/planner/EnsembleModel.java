@@ -1,9 +1,9 @@
 package io.zookit.planner;
 
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.Fork;
 import io.zookit.wire.WaitReason;

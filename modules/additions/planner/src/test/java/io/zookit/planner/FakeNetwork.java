@@ -1,12 +1,12 @@
 package io.zookit.planner;
 
 import io.zookit.health.EnsembleStatus;
-import io.zookit.health.MemberStatus;
 import io.zookit.health.MembershipLookup;
-import io.zookit.health.Network;
-import io.zookit.health.ProbeException;
 import io.zookit.health.StatusCollector;
-import io.zookit.health.WriteCheck;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.Network;
+import io.zookit.memberstatus.ProbeException;
+import io.zookit.memberstatus.WriteCheck;
 import io.zookit.wire.Endpoint;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.zookit.planner;
 
-import io.zookit.health.EnsembleConfig;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberStatus;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -18,12 +18,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.EnsembleStatus;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
-import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Integrity;
-import io.zookit.health.MemberStatus.Role;
-import io.zookit.health.ProbeException.Kind;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Integrity;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.ProbeException.Kind;
 import io.zookit.wire.Fork;
 import io.zookit.wire.WaitReason;
 import java.util.ArrayList;

@@ -28,6 +28,7 @@ final class ServerLayer {
             "io.zookit.wire.JuteReader",
             "io.zookit.json.JsonReader",
             "io.zookit.subtree.ZnodeSession",
+            "io.zookit.memberstatus.MemberStatus",
             "io.zookit.health.Assessment");
 
     private ServerLayer() {}

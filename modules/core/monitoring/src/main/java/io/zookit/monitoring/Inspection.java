@@ -1,7 +1,7 @@
 package io.zookit.monitoring;
 
-import io.zookit.health.MemberStatus;
-import io.zookit.health.WaitMessage;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.WaitMessage;
 import io.zookit.model.Id;
 import io.zookit.monitoring.admin.AdminCommand;
 import io.zookit.monitoring.admin.AdminCommands;

@@ -1,6 +1,6 @@
 package io.zookit.monitoring;
 
-import io.zookit.health.ActivePlugin;
+import io.zookit.memberstatus.ActivePlugin;
 import io.zookit.monitoring.fourletter.RuntimeFacts;
 import io.zookit.spi.StatusFact;
 import io.zookit.spi.metrics.Metric;

@@ -1,8 +1,8 @@
 package io.zookit.pipeline;
 
-import io.zookit.health.WaitMessage;
 import io.zookit.integrity.DataState;
 import io.zookit.jobs.RunningTask;
+import io.zookit.memberstatus.WaitMessage;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.MemberChange;

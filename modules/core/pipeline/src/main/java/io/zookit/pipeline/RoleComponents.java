@@ -1,7 +1,7 @@
 package io.zookit.pipeline;
 
-import io.zookit.health.MemberStatus.Digest;
 import io.zookit.integrity.DataRepair;
+import io.zookit.memberstatus.MemberStatus.Digest;
 import io.zookit.pipeline.member.digest.ComparisonRequests;
 import io.zookit.pipeline.member.digest.DivergenceMonitor;
 import io.zookit.pipeline.member.digest.LeaderDigests;

@@ -44,7 +44,8 @@ final class ManagementView implements WatchedServer {
     }
 
     /** The components of a server that accepts clients. */
-    record Serving(Node node, InProcessTransport clients, HistoryJobs history, EnsembleStatusCommand status) {}
+    record Serving(
+            Node node, InProcessTransport clients, HistoryJobs history, Optional<EnsembleStatusCommand> status) {}
 
     /** Records that the server accepts clients. From now on, queries are delegated to the pipeline. */
     void serves(Serving components) {
@@ -125,11 +126,12 @@ final class ManagementView implements WatchedServer {
 
     @Override
     public List<Command> commands() {
-        Inspection running = inspection();
-        if (running == null) {
+        Serving current = serving;
+        if (current == null) {
             return List.of();
         }
-        return Stream.concat(running.commands().stream(), Stream.of(new Command(EnsembleStatusCommand.NAME, List.of())))
+        Stream<Command> status = current.status().stream().map(_ -> new Command(EnsembleStatusCommand.NAME, List.of()));
+        return Stream.concat(current.node().inspection().commands().stream(), status)
                 .sorted(Comparator.comparing(Command::name))
                 .toList();
     }
@@ -137,7 +139,8 @@ final class ManagementView implements WatchedServer {
     @Override
     public CommandAnswer run(String command, Map<String, String> parameters) {
         return active().map(current -> command.equals(EnsembleStatusCommand.NAME)
-                        ? current.status().run()
+                                && current.status().isPresent()
+                        ? current.status().get().run()
                         : current.node().inspection().run(command, parameters, List.of()))
                 .orElseGet(Inspection::notServing);
     }

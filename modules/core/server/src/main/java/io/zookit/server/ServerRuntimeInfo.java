@@ -5,7 +5,7 @@ import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.keys.StorageKey;
-import io.zookit.health.ActivePlugin;
+import io.zookit.memberstatus.ActivePlugin;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.ServerClock;

@@ -3,7 +3,7 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.health.FourLetterClient;
+import io.zookit.memberstatus.FourLetterClient;
 import io.zookit.model.OpCode;
 import java.io.IOException;
 import java.net.Socket;

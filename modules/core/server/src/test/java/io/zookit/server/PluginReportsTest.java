@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
-import io.zookit.health.Alarm;
-import io.zookit.health.MemberStatus;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
+import io.zookit.memberstatus.Alarm;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.model.OpCode;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.auth.AuthExchange;

@@ -1,5 +1,7 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;

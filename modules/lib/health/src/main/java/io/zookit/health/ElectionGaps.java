@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.Election;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.Election;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,12 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.ActivePlugin;
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.Election;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Role;
 import io.zookit.model.Zxid;
 import io.zookit.wire.AdmissionRefusal;
 import io.zookit.wire.Endpoint;

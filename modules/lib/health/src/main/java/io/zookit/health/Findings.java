@@ -1,9 +1,14 @@
 package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Integrity;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.Alarm;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Integrity;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.WriteCheck;
 import io.zookit.model.Zxid;
 import io.zookit.wire.JoinFailure;
 import io.zookit.wire.MembershipRules;

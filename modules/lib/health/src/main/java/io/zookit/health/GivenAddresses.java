@@ -1,5 +1,8 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.Network;
+import io.zookit.memberstatus.ProbeException;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;

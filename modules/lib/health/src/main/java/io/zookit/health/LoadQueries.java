@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.Subtrees;
 import io.zookit.wire.MemberQuery;
 import java.util.ArrayList;
 import java.util.Collection;

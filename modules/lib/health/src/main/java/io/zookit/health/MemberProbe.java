@@ -1,8 +1,16 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Checks;
-import io.zookit.health.MemberStatus.Note;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Checks;
+import io.zookit.memberstatus.MemberStatus.Note;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.MemberStatusCodec;
+import io.zookit.memberstatus.Network;
+import io.zookit.memberstatus.ProbeException;
+import io.zookit.memberstatus.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;

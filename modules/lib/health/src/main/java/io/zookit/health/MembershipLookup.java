@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.Endpoint;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,10 @@
 package io.zookit.health;
 
+import io.zookit.wire.MemberQuery;
+
 /** Signals that a query has no result. The message is for users. */
 public final class QueryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-
-    /** The start of the error with which a member reports an omitted module. It is part of the wire format, and must not change. */
-    private static final String OMITTED = "its distribution omits the module ";
 
     private final boolean moduleOmitted;
 
@@ -20,16 +19,11 @@ public final class QueryException extends RuntimeException {
 
     /** Converts the {@code error} field of a member's response. */
     static QueryException ofResponse(String error) {
-        return new QueryException(error, error.startsWith(OMITTED));
+        return new QueryException(error, error.startsWith(MemberQuery.OMITTED));
     }
 
     /** Returns whether the server's distribution omits the module that the query needs, so that a retry cannot succeed. */
     public boolean isModuleOmitted() {
         return moduleOmitted;
-    }
-
-    /** Returns the reason, as a clause about the server, why a query fails that needs an omitted module. */
-    public static String omitted(String module) {
-        return OMITTED + module + " (the line -" + module + " of its plugin list)";
     }
 }

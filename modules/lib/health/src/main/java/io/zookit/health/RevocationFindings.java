@@ -1,8 +1,8 @@
 package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Conditions;
-import io.zookit.health.MemberStatus.Revocations;
+import io.zookit.memberstatus.MemberStatus.Conditions;
+import io.zookit.memberstatus.MemberStatus.Revocations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,8 +1,12 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Note;
-import io.zookit.health.MemberStatus.Release;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Note;
+import io.zookit.memberstatus.MemberStatus.Release;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.Network;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;

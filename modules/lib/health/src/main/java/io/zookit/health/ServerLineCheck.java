@@ -1,8 +1,12 @@
 package io.zookit.health;
 
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Note;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Note;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.Network;
+import io.zookit.memberstatus.ProbeException;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.ServerLine;
 import java.util.List;
@@ -43,20 +47,6 @@ public final class ServerLineCheck {
             own = withHostOf(reference, member.id(), own);
         }
         return MembershipDifferences.between(own.voterLines(), reference.voterLines());
-    }
-
-    /** Returns whether two members report different voters, groups or weights, or different addresses for the voters. */
-    static boolean differ(MemberStatus first, MemberStatus second) {
-        EnsembleConfig own = first.config().orElse(null);
-        EnsembleConfig other = second.config().orElse(null);
-        if (own != null && other != null) {
-            return !MembershipDifferences.between(own.voterLines(), other.voterLines())
-                    .isEmpty();
-        }
-        return first.membership()
-                .flatMap(ids -> second.membership()
-                        .filter(others -> !others.voterLines().hasSameQuorumAs(ids.voterLines())))
-                .isPresent();
     }
 
     /** Takes one line from the reference, if only its host differs. */

@@ -1,6 +1,8 @@
 package io.zookit.health;
 
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.WriteCheck;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

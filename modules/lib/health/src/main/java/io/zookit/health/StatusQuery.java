@@ -1,5 +1,6 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.MemberQuery;
 import java.util.Optional;
 

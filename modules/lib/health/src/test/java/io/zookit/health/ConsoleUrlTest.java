@@ -2,6 +2,7 @@ package io.zookit.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.EnsembleStatus.Health;
-import io.zookit.health.MemberStatus.Note;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus.Note;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,10 @@ package io.zookit.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.Election;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,7 @@
 package io.zookit.health;
 
+import io.zookit.memberstatus.Election;
+import io.zookit.memberstatus.MemberStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.ProbeException;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Set;

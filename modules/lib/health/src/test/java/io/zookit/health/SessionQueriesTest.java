@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SessionQueriesTest {
-    private static final String OMITS = "{'error':'" + QueryException.omitted("diagnostics") + "'}";
+    private static final String OMITS = "{'error':'" + MemberQuery.omitted("diagnostics") + "'}";
     private static final String DOWN = "{'error':'it is down'}";
 
     private final List<String> queries = new ArrayList<>();
@@ -32,7 +32,7 @@ class SessionQueriesTest {
         SessionQueries sessions = ensemble(DOWN, OMITS, DOWN);
 
         assertEquals(
-                "Server 2 cannot respond, because " + QueryException.omitted("diagnostics") + ".",
+                "Server 2 cannot respond, because " + MemberQuery.omitted("diagnostics") + ".",
                 assertThrows(QueryException.class, () -> sessions.list("", 10)).getMessage());
     }
 

@@ -3,6 +3,10 @@ package io.zookit.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.Network;
+import io.zookit.memberstatus.ProbeException;
+import io.zookit.memberstatus.SocketNetwork;
 import io.zookit.wire.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,9 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.EnsembleStatus.Health;
-import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Role;
-import io.zookit.health.ProbeException.Kind;
+import io.zookit.memberstatus.Election;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
+import io.zookit.memberstatus.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.Network;
+import io.zookit.memberstatus.ProbeException;
+import io.zookit.memberstatus.ProbeException.Kind;
+import io.zookit.memberstatus.WriteCheck;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Map;

@@ -16,6 +16,9 @@ public record MemberQuery(Kind kind, long argument, String path, byte[] payload)
     /** The argument of {@link Kind#PURGE} that keeps what the member's own purging keeps. Builds before 6 then keep everything. */
     public static final int CONFIGURED_RETENTION = Integer.MAX_VALUE;
 
+    /** The start of the error with which a member reports an omitted module. It is part of the wire format, and must not change. */
+    public static final String OMITTED = "its distribution omits the module ";
+
     /** The kinds of queries. Their names are part of the protocol. */
     public enum Kind {
         /** The ids of this server, its leader and all members. */
@@ -99,5 +102,10 @@ public record MemberQuery(Kind kind, long argument, String path, byte[] payload)
                 .orElse(Kind.UNKNOWN);
         return new MemberQuery(
                 kind, reader.readLong(), reader.readRequiredString(), reader.readRaw(reader.remaining()));
+    }
+
+    /** Returns the reason, as a clause about the server, why a query fails that needs an omitted module. */
+    public static String omitted(String module) {
+        return OMITTED + module + " (the line -" + module + " of its plugin list)";
     }
 }

@@ -1,6 +1,6 @@
 package io.zookit.apacheserver;
 
-import io.zookit.health.FourLetterClient;
+import io.zookit.memberstatus.FourLetterClient;
 import io.zookit.ports.Ports;
 import java.io.File;
 import java.io.IOException;

@@ -53,7 +53,9 @@ class LayoutRulesTest {
                             "org.slf4j")),
             Map.entry("tls", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("sasl", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
-            Map.entry("health", Set.of("io.zookit.json", "io.zookit.model", "io.zookit.wire")),
+            Map.entry("member-status", Set.of("io.zookit.model", "io.zookit.wire")),
+            Map.entry(
+                    "health", Set.of("io.zookit.json", "io.zookit.memberstatus", "io.zookit.model", "io.zookit.wire")),
             Map.entry("planner", Set.of("io.zookit.model", "io.zookit.health")),
             Map.entry("tree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("watch", Set.of("io.zookit.model")),
@@ -93,7 +95,9 @@ class LayoutRulesTest {
             Map.entry(
                     "operation",
                     Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.tree", "io.zookit.watch")),
-            Map.entry("monitoring", Set.of("io.zookit.operation", "io.zookit.health", "io.zookit.watch", "org.slf4j")),
+            Map.entry(
+                    "monitoring",
+                    Set.of("io.zookit.operation", "io.zookit.memberstatus", "io.zookit.watch", "org.slf4j")),
             Map.entry(
                     "pipeline",
                     Set.of(
@@ -118,9 +122,8 @@ class LayoutRulesTest {
                     Set.of(
                             "io.zookit.storagehost",
                             "io.zookit.integrity",
-                            "io.zookit.subtree",
                             "io.zookit.pipeline",
-                            "io.zookit.health",
+                            "io.zookit.memberstatus",
                             "io.zookit.wire",
                             "io.zookit.kernel",
                             "io.zookit.config",
@@ -174,7 +177,7 @@ class LayoutRulesTest {
                             "io.zookit.config",
                             "io.zookit.server",
                             "io.zookit.shell",
-                            "io.zookit.health",
+                            "io.zookit.memberstatus",
                             "org.slf4j")),
             Map.entry(
                     "gateway",

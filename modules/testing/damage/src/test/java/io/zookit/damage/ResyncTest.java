@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.zookit.cli.ToolRun;
-import io.zookit.health.MemberStatus;
 import io.zookit.integrity.StoredValues;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.MemberRecord;
 import io.zookit.wire.MembershipText;

@@ -1,8 +1,8 @@
 package io.zookit.localserver;
 
 import io.zookit.config.Config;
-import io.zookit.health.FourLetterClient;
 import io.zookit.kernel.PluginSource;
+import io.zookit.memberstatus.FourLetterClient;
 import io.zookit.server.ZookitServer;
 import io.zookit.spi.PluginProvider;
 import io.zookit.spi.consensus.Role;

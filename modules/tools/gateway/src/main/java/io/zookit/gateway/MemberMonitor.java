@@ -1,14 +1,14 @@
 package io.zookit.gateway;
 
 import io.zookit.health.AddressPolicy;
-import io.zookit.health.Alarm;
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
-import io.zookit.health.MemberState;
 import io.zookit.health.MembershipLookup;
-import io.zookit.health.SocketNetwork;
 import io.zookit.health.StatusCollector;
 import io.zookit.kernel.NamedThreads;
+import io.zookit.memberstatus.Alarm;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.SocketNetwork;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.zookit.gateway;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.health.CertificateFault;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
 import org.junit.jupiter.api.Test;
 
 class MemberMonitorTest {

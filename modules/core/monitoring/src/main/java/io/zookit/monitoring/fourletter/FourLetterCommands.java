@@ -1,6 +1,6 @@
 package io.zookit.monitoring.fourletter;
 
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.MemberStatus;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.zookit.monitoring.fourletter;
 
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.model.Id;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.wire.Wait;

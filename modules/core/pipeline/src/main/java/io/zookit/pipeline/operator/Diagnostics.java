@@ -1,6 +1,5 @@
 package io.zookit.pipeline.operator;
 
-import io.zookit.health.QueryException;
 import io.zookit.operation.UserNames;
 import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.stage.reply.RequestObserver;
@@ -22,11 +21,11 @@ public interface Diagnostics extends RequestObserver {
 
     /** Returns the response to the admin command {@code top}, with the mask applied to its paths, and with or without the names of users. */
     default CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask, boolean showsUsers) {
-        return CommandAnswer.failed("The server cannot respond, because " + QueryException.omitted("diagnostics"));
+        return CommandAnswer.failed("The server cannot respond, because " + MemberQuery.omitted("diagnostics"));
     }
 
     /** Executes a query about load or sessions, and returns the fields of its result. */
     default Map<String, ?> execute(MemberQuery query, SessionRoute sessions) {
-        return MemberQueries.failure(QueryException.omitted("diagnostics"));
+        return MemberQueries.failure(MemberQuery.omitted("diagnostics"));
     }
 }

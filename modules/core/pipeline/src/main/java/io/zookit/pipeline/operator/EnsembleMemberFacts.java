@@ -1,6 +1,6 @@
 package io.zookit.pipeline.operator;
 
-import io.zookit.health.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Digest;
 import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.peer.MemberMailbox;
 import io.zookit.pipeline.member.peer.SharedSettings;

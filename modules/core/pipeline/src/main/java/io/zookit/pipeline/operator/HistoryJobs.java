@@ -1,6 +1,5 @@
 package io.zookit.pipeline.operator;
 
-import io.zookit.health.QueryException;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.HistoryAccess;
 import io.zookit.spi.metrics.WatchedServer;
@@ -18,7 +17,7 @@ public interface HistoryJobs extends MemberJob {
 
     /** Refuses every query. */
     HistoryJobs OMITTED = (query, output) -> {
-        throw new UnsupportedOperationException(QueryException.omitted("history"));
+        throw new UnsupportedOperationException(MemberQuery.omitted("history"));
     };
 
     /** The service that creates the history of a server. */

@@ -1,7 +1,7 @@
 package io.zookit.pipeline.operator;
 
-import io.zookit.health.MemberStatus;
 import io.zookit.integrity.DataState;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.ConnectionStatistics;

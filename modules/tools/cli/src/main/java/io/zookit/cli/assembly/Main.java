@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -133,7 +132,7 @@ public final class Main extends ToolCommand {
         configure(result, implied);
         // The check needs the tools.
         parts.delete(
-                list.omitted().stream().filter(part -> !part.equals("-tools")).toList(), result.directory(), Set.of());
+                list.omitted().stream().filter(part -> !part.equals("-tools")).toList(), result.directory());
         if (withRuntime) {
             JavaRuntime.find(programs).build(result.jars(), result.directory().resolve("runtime"), staging.temporary());
         }
@@ -144,8 +143,8 @@ public final class Main extends ToolCommand {
                             : config.resolve(result.configuration().getFileName()))
                     + " do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR");
         }
-        parts.delete(list.omitted(), result.directory(), RequiredLibraries.of(home.resolve("lib"), plugins))
-                .forEach(jar -> out().println("kept lib/" + jar + ", which a plugin requires"));
+        parts.delete(list.omitted(), result.directory())
+                .forEach(jar -> out().println("kept lib/" + jar + ", which a plugin or another part requires"));
         // The release's NOTICE also covers the optional plugins, which are unpacked into its directory.
         Notice.update(result.directory(), result.jars(), projects != null && listFile.endsWith("standard.list"));
         if (projects == null) {

@@ -75,16 +75,19 @@ final class OptionalParts {
         }
     }
 
-    /** Deletes the files of some parts, except those with a required name. Returns the names of the files that it has kept. */
-    List<Path> delete(Collection<String> parts, Path distribution, Set<Path> required) throws IOException {
-        List<Path> kept = new ArrayList<>();
+    /** Deletes the files of some parts, except the jars that the rest of the distribution requires. Returns the names of those jars. */
+    List<Path> delete(Collection<String> parts, Path distribution) throws IOException {
+        Set<Path> files = new LinkedHashSet<>();
         for (String pattern : patterns(parts)) {
-            for (Path file : matches(distribution, pattern)) {
-                if (required.contains(file.getFileName())) {
-                    kept.add(file.getFileName());
-                } else {
-                    Directories.delete(file);
-                }
+            files.addAll(matches(distribution, pattern));
+        }
+        Set<Path> required = RequiredLibraries.of(distribution, files);
+        List<Path> kept = new ArrayList<>();
+        for (Path file : files) {
+            if (required.contains(file.getFileName())) {
+                kept.add(file.getFileName());
+            } else {
+                Directories.delete(file);
             }
         }
         return kept;

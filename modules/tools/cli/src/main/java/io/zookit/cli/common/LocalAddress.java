@@ -2,7 +2,7 @@ package io.zookit.cli.common;
 
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
-import io.zookit.health.SocketNetwork;
+import io.zookit.memberstatus.SocketNetwork;
 import io.zookit.wire.Endpoint;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

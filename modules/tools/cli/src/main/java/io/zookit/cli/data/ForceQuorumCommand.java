@@ -3,7 +3,7 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.health.SocketNetwork;
+import io.zookit.memberstatus.SocketNetwork;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.MemberRecord;
 import java.io.IOException;

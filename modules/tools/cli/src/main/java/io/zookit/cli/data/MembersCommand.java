@@ -6,7 +6,7 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
-import io.zookit.health.EnsembleConfig;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storagehost.StoredExtent;

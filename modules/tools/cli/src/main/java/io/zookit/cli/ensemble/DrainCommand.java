@@ -8,7 +8,7 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
+import io.zookit.memberstatus.MemberState;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -4,9 +4,9 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.memberstatus.EnsembleConfig;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.zookit.cli.ensemble;
 import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.health.EnsembleConfig;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Drain;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberStatus.Drain;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;

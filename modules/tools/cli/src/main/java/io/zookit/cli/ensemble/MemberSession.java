@@ -7,7 +7,7 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.MemberStatus.Role;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ReloadReport;
 import io.zookit.wire.Endpoint;

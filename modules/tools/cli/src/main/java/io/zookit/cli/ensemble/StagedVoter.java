@@ -1,6 +1,6 @@
 package io.zookit.cli.ensemble;
 
-import io.zookit.health.EnsembleConfig;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.zookit.cli.monitor;
 
-import io.zookit.health.ActivePlugin;
 import io.zookit.health.EnsembleStatus.Member;
+import io.zookit.memberstatus.ActivePlugin;
 import io.zookit.model.Escapes;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.zookit.cli.monitor;
 
-import io.zookit.health.Election;
 import io.zookit.health.ElectionGaps;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.Election;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.planner.Plan;

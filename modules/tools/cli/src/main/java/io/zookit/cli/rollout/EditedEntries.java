@@ -2,15 +2,15 @@ package io.zookit.cli.rollout;
 
 import static java.util.Objects.requireNonNull;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Member;
 import io.zookit.health.Findings;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus.Note;
-import io.zookit.health.MemberStatus.Role;
-import io.zookit.health.MemberStatus.Setting;
 import io.zookit.health.ServerLineCheck;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus.Note;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.MemberStatus.Setting;
 import io.zookit.wire.ServerLine;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.zookit.cli.rollout;
 
 import static java.util.Objects.requireNonNull;
 
-import io.zookit.health.SrvrResponse;
+import io.zookit.memberstatus.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Quorum;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.zookit.cli.rollout;
 
-import io.zookit.health.PasswordStatus;
-import io.zookit.health.SrvrResponse;
+import io.zookit.memberstatus.PasswordStatus;
+import io.zookit.memberstatus.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Optional;

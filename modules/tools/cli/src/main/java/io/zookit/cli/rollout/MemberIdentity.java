@@ -1,7 +1,7 @@
 package io.zookit.cli.rollout;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.MembershipLookup;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;

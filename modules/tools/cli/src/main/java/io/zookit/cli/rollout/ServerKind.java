@@ -1,6 +1,6 @@
 package io.zookit.cli.rollout;
 
-import io.zookit.health.SrvrResponse;
+import io.zookit.memberstatus.SrvrResponse;
 
 /** The server implementation that a member runs. */
 enum ServerKind {

@@ -4,8 +4,8 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.ToolException;
 import io.zookit.cli.rollout.Environment.Action;
-import io.zookit.health.PasswordStatus;
-import io.zookit.health.SrvrResponse;
+import io.zookit.memberstatus.PasswordStatus;
+import io.zookit.memberstatus.SrvrResponse;
 import io.zookit.wire.AdmissionRefusal;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package io.zookit.cli.ensemble;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.health.CertificateFault;
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.health.CertificateFault;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

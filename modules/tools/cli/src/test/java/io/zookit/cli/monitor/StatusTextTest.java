@@ -2,9 +2,9 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.health.Election;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Health;
+import io.zookit.memberstatus.Election;
 import io.zookit.planner.Plan;
 import io.zookit.planner.Remedy;
 import io.zookit.planner.RemedyAction;

@@ -1,8 +1,8 @@
 package io.zookit.cli.rollout;
 
 import io.zookit.health.MembershipLookup;
-import io.zookit.health.PasswordStatus;
-import io.zookit.health.SrvrResponse;
+import io.zookit.memberstatus.PasswordStatus;
+import io.zookit.memberstatus.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.HashMap;

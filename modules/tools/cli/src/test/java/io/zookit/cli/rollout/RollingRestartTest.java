@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.common.ToolException;
-import io.zookit.health.MemberState;
+import io.zookit.memberstatus.MemberState;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.zookit.cli.rollout;
 
-import io.zookit.health.CertificateFault;
-import io.zookit.health.EnsembleConfig;
 import io.zookit.health.EnsembleStatus;
 import io.zookit.health.EnsembleStatus.Health;
 import io.zookit.health.EnsembleStatus.Member;
-import io.zookit.health.MemberState;
-import io.zookit.health.MemberStatus;
+import io.zookit.memberstatus.CertificateFault;
+import io.zookit.memberstatus.EnsembleConfig;
+import io.zookit.memberstatus.MemberState;
+import io.zookit.memberstatus.MemberStatus;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;

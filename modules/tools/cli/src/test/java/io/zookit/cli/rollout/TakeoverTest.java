@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.health.MembershipLookup;
-import io.zookit.health.PasswordStatus;
+import io.zookit.memberstatus.PasswordStatus;
 import io.zookit.wire.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;

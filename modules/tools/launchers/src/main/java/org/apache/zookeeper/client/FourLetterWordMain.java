@@ -2,8 +2,8 @@ package org.apache.zookeeper.client;
 
 import io.zookit.client.SecureSockets;
 import io.zookit.config.Config;
-import io.zookit.health.FourLetterClient;
 import io.zookit.launchers.Tools;
+import io.zookit.memberstatus.FourLetterClient;
 import java.io.IOException;
 
 /** Sends a four-letter command, under Apache ZooKeeper's class name. */

@@ -1,7 +1,7 @@
 package io.zookit.pipeline.member.digest;
 
-import io.zookit.health.EnsembleConfig;
 import io.zookit.integrity.DataRepair;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.peer.DigestReports;

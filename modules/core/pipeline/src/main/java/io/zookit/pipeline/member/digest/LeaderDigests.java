@@ -1,6 +1,6 @@
 package io.zookit.pipeline.member.digest;
 
-import io.zookit.health.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Digest;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.snapshotting.DigestComparison;

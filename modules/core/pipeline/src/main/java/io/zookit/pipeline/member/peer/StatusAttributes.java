@@ -1,6 +1,6 @@
 package io.zookit.pipeline.member.peer;
 
-import io.zookit.health.MemberStatus.Peer;
+import io.zookit.memberstatus.MemberStatus.Peer;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.member.state.MemberAttributes;
 import io.zookit.pipeline.member.state.MemberRole;

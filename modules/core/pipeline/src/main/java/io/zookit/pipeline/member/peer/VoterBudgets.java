@@ -1,6 +1,6 @@
 package io.zookit.pipeline.member.peer;
 
-import io.zookit.health.EnsembleConfig;
+import io.zookit.memberstatus.EnsembleConfig;
 import io.zookit.operation.DataLimit;
 import io.zookit.operation.DataLimit.Budget;
 import io.zookit.pipeline.member.state.MemberAttributes;

@@ -1,6 +1,6 @@
 package io.zookit.pipeline.member.role;
 
-import io.zookit.health.Election;
+import io.zookit.memberstatus.Election;
 import io.zookit.spi.ServerClock;
 import java.util.ArrayList;
 import java.util.List;

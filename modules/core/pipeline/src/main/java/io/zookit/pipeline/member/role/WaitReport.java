@@ -1,7 +1,7 @@
 package io.zookit.pipeline.member.role;
 
-import io.zookit.health.WaitMessage;
 import io.zookit.integrity.DataRepair;
+import io.zookit.memberstatus.WaitMessage;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;

@@ -1,6 +1,6 @@
 package io.zookit.pipeline.member.secret;
 
-import io.zookit.health.PasswordStatus;
+import io.zookit.memberstatus.PasswordStatus;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.member.state.MemberContext;

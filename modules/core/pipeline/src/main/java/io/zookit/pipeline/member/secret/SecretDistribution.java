@@ -1,6 +1,6 @@
 package io.zookit.pipeline.member.secret;
 
-import io.zookit.health.PasswordStatus;
+import io.zookit.memberstatus.PasswordStatus;
 import io.zookit.model.ZnodePath;
 import io.zookit.pipeline.member.peer.ConfigNodeUpdater;
 import io.zookit.pipeline.member.state.MemberAttributes;

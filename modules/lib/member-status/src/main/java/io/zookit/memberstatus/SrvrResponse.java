@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -75,7 +75,7 @@ public record SrvrResponse(String text) {
     }
 
     /** Returns whether the server has a leader, is one, or is standalone. */
-    boolean hasLeader() {
+    public boolean hasLeader() {
         return mode() != null && !"read-only".equals(mode());
     }
 

@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
-import io.zookit.health.ProbeException.Kind;
+import io.zookit.memberstatus.ProbeException.Kind;
 import io.zookit.wire.Endpoint;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

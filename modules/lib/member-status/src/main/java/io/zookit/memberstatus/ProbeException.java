@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 /** Thrown if a server could not be queried. The message is a short phrase for operators. */
 public final class ProbeException extends Exception {
@@ -24,7 +24,7 @@ public final class ProbeException extends Exception {
         this(kind, CertificateFault.NONE, message);
     }
 
-    ProbeException(Kind kind, CertificateFault certificateFault, String message) {
+    public ProbeException(Kind kind, CertificateFault certificateFault, String message) {
         super(message);
         this.kind = kind;
         this.certificateFault = certificateFault;
@@ -35,7 +35,7 @@ public final class ProbeException extends Exception {
         return kind;
     }
 
-    CertificateFault certificateFault() {
+    public CertificateFault certificateFault() {
         return certificateFault;
     }
 }

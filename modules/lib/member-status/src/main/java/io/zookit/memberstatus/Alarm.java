@@ -1,6 +1,6 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
-import io.zookit.health.MemberStatus.Details;
+import io.zookit.memberstatus.MemberStatus.Details;
 import org.jspecify.annotations.Nullable;
 
 /** A condition of a member that needs attention. A member reports its alarms even if it withholds the figures behind them. */

@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import io.zookit.wire.Endpoint;
 import java.util.List;

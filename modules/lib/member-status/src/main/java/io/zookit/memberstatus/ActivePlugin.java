@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version, or an empty string if it is unknown
  */
 public record ActivePlugin(String kind, String id, String version) {
-    Map<String, @Nullable Object> fields() {
+    public Map<String, @Nullable Object> fields() {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("kind", kind);
         fields.put("id", id);

@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import java.io.IOException;
 import java.io.InputStream;

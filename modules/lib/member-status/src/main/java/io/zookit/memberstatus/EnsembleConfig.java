@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;
@@ -132,7 +132,7 @@ public record EnsembleConfig(
     }
 
     /** Returns the lines on which a quorum depends. */
-    MembershipText voterLines() {
+    public MembershipText voterLines() {
         SortedMap<Long, ServerLine> voters = new TreeMap<>(servers);
         voters.values().removeIf(line -> !line.voter());
         return new MembershipText(version, voters, votersByGroup(), new TreeMap<>(weights));

@@ -1,8 +1,9 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Fork;
 import io.zookit.wire.JoinFailure;
+import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.ServerLine;
 import io.zookit.wire.WaitReason;
 import java.util.List;
@@ -275,15 +276,15 @@ public record MemberStatus(
     public record Checks(@Nullable JoinFailure waitCause, WriteCheck.@Nullable Result write, Set<Note> notes) {
         public static final Checks NONE = new Checks(null, null, Set.of());
 
-        Checks with(JoinFailure cause) {
+        public Checks with(JoinFailure cause) {
             return new Checks(cause, write, notes);
         }
 
-        Checks with(WriteCheck.Result result) {
+        public Checks with(WriteCheck.Result result) {
             return new Checks(waitCause, result, notes);
         }
 
-        Checks with(Note note) {
+        public Checks with(Note note) {
             return new Checks(
                     waitCause,
                     write,
@@ -350,12 +351,12 @@ public record MemberStatus(
     }
 
     /** Returns this status with the values that a server withholds from a four-letter command. */
-    MemberStatus withIdentity(@Nullable Long serverId, Optional<EnsembleConfig> members, Details all) {
+    public MemberStatus withIdentity(@Nullable Long serverId, Optional<EnsembleConfig> members, Details all) {
         return new MemberStatus(
                 serverId, state, role, epoch, software, service, data, waiting, conditions, members, all, checks);
     }
 
-    MemberStatus with(Checks results) {
+    public MemberStatus with(Checks results) {
         return new MemberStatus(
                 id, state, role, epoch, software, service, data, waiting, conditions, config, details, results);
     }
@@ -390,7 +391,15 @@ public record MemberStatus(
 
     /** Returns whether two members report different voters, groups or weights, or different addresses for the voters. */
     public boolean hasOtherLinesThan(MemberStatus other) {
-        return ServerLineCheck.differ(this, other);
+        if (config.isPresent() && other.config.isPresent()) {
+            return !MembershipDifferences.between(
+                            config.get().voterLines(), other.config.get().voterLines())
+                    .isEmpty();
+        }
+        return membership()
+                .flatMap(ids ->
+                        other.membership().filter(others -> !others.voterLines().hasSameQuorumAs(ids.voterLines())))
+                .isPresent();
     }
 
     /** Returns whether the server's own line has another election address than a membership lists for its id. */
@@ -412,7 +421,7 @@ public record MemberStatus(
     }
 
     /** Returns what the member reports about another one. */
-    Peer peer(long peerId) {
+    public Peer peer(long peerId) {
         return details.peers.getOrDefault(peerId, new Peer(null, null, null));
     }
 
@@ -427,7 +436,7 @@ public record MemberStatus(
     }
 
     /** Like {@link #config}, but empty unless the member certainly uses these lines. */
-    Optional<EnsembleConfig> verifiedConfig() {
+    public Optional<EnsembleConfig> verifiedConfig() {
         return has(Note.UNVERIFIED_LINES) ? Optional.empty() : config;
     }
 }

@@ -1,11 +1,11 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.health.MemberStatus.Role;
+import io.zookit.memberstatus.MemberStatus.Role;
 import io.zookit.wire.JoinFailure;
 import io.zookit.wire.WaitReason;
 import java.util.List;

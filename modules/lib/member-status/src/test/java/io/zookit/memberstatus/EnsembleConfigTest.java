@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,21 +1,21 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
-import io.zookit.health.MemberStatus.Checks;
-import io.zookit.health.MemberStatus.Conditions;
-import io.zookit.health.MemberStatus.Console;
-import io.zookit.health.MemberStatus.Data;
-import io.zookit.health.MemberStatus.Details;
-import io.zookit.health.MemberStatus.Digest;
-import io.zookit.health.MemberStatus.Drain;
-import io.zookit.health.MemberStatus.Integrity;
-import io.zookit.health.MemberStatus.Peer;
-import io.zookit.health.MemberStatus.Release;
-import io.zookit.health.MemberStatus.Revocations;
-import io.zookit.health.MemberStatus.Role;
-import io.zookit.health.MemberStatus.Service;
-import io.zookit.health.MemberStatus.Setting;
-import io.zookit.health.MemberStatus.Software;
-import io.zookit.health.MemberStatus.Waiting;
+import io.zookit.memberstatus.MemberStatus.Checks;
+import io.zookit.memberstatus.MemberStatus.Conditions;
+import io.zookit.memberstatus.MemberStatus.Console;
+import io.zookit.memberstatus.MemberStatus.Data;
+import io.zookit.memberstatus.MemberStatus.Details;
+import io.zookit.memberstatus.MemberStatus.Digest;
+import io.zookit.memberstatus.MemberStatus.Drain;
+import io.zookit.memberstatus.MemberStatus.Integrity;
+import io.zookit.memberstatus.MemberStatus.Peer;
+import io.zookit.memberstatus.MemberStatus.Release;
+import io.zookit.memberstatus.MemberStatus.Revocations;
+import io.zookit.memberstatus.MemberStatus.Role;
+import io.zookit.memberstatus.MemberStatus.Service;
+import io.zookit.memberstatus.MemberStatus.Setting;
+import io.zookit.memberstatus.MemberStatus.Software;
+import io.zookit.memberstatus.MemberStatus.Waiting;
 import io.zookit.model.Escapes;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.Fork;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Converts between a {@link MemberStatus} and the response to {@code memb}, which has one {@code key=value} line for each reported value. The keys
  * and their values are a wire format between releases. The decoder ignores unknown keys, unknown constants and malformed values.
  */
-final class MemberStatusCodec {
+public final class MemberStatusCodec {
     private static final Pattern MEMBER_ID = Pattern.compile("(?m)^(-?[0-9]+)");
     private static final Pattern ELECTION =
             Pattern.compile("(-?[0-9]{1,18}),(?:running|([0-9]{1,18}),([0-9]{1,18}),(won|lost)),(.*)");
@@ -49,7 +49,7 @@ final class MemberStatusCodec {
     private MemberStatusCodec() {}
 
     /** Replaces control characters, so that text from the network cannot forge lines or control a terminal. */
-    static String printable(String text) {
+    public static String printable(String text) {
         return Escapes.mask(text, Integer.MAX_VALUE);
     }
 
@@ -67,7 +67,7 @@ final class MemberStatusCodec {
     }
 
     /** Returns a status that has only a state, a role and an epoch. */
-    static MemberStatus of(@Nullable MemberState state, @Nullable Role role, @Nullable Long epoch) {
+    public static MemberStatus of(@Nullable MemberState state, @Nullable Role role, @Nullable Long epoch) {
         MemberStatusCodec in = new MemberStatusCodec();
         in.put("state", state);
         in.put("role", role);
@@ -76,7 +76,7 @@ final class MemberStatusCodec {
     }
 
     /** Decodes the responses to ZooKeeper's own commands. That of a command that the whitelist lacks yields no values. */
-    static MemberStatus decode(SrvrResponse srvr, String conf, String mntr) {
+    public static MemberStatus decode(SrvrResponse srvr, String conf, String mntr) {
         MemberStatusCodec in = new MemberStatusCodec();
         Integer connections = srvr.connections();
         String mismatches = SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", mntr);

@@ -1,4 +1,4 @@
-package io.zookit.health;
+package io.zookit.memberstatus;
 
 /** Why a probe has rejected a server's certificate, for the causes that affect the assessment of an ensemble. */
 public enum CertificateFault {
