@@ -170,13 +170,14 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     /** Sends one notification, and passes on the first response. The link of the real server id stays as it is. */
     private void exchange(ServerLine entry, Dial dial, ElectionNotification notification) {
+        List<String> hosts = dial.targets().stream().map(Target::host).toList();
         try (Socket socket = dial.open()) {
             try {
                 if (outgoingHandshakes.add(socket)) {
-                    PeerStream stream = authenticator.opened(socket, entry.id());
+                    PeerStream stream = authenticator.opened(socket, entry.id(), hosts);
                     long callerId = Long.MAX_VALUE - 1 - Math.floorMod(clock.monotonicNanos(), CALLER_IDS);
                     stream.output().write(encode(new ElectionGreeting(0, callerId, List.of())));
-                    authenticator.authenticateSelf(stream, entry.id());
+                    authenticator.authenticateSelf(stream, entry.id(), hosts);
                     stream.readTimeoutMillis(settings.connectTimeoutMillis());
                     ElectionLink link = new ElectionLink(entry.id(), stream);
                     link.write(notification);
@@ -219,10 +220,10 @@ final class ElectionLinks implements MemberLinks.Votes {
             return;
         }
         try {
-            PeerStream stream = authenticator.opened(socket, serverId);
+            PeerStream stream = authenticator.opened(socket, serverId, peerAddresses.hosts(serverId));
             // Use a single write, because some servers read the addresses with a single call.
             stream.output().write(greeting());
-            authenticator.authenticateSelf(stream, serverId);
+            authenticator.authenticateSelf(stream, serverId, peerAddresses.hosts(serverId));
             if (serverId < settings.serverId()) {
                 registerLink(serverId, stream);
                 return;

@@ -139,8 +139,9 @@ final class PeerAuthenticator {
      *
      * @param socket the connection; the caller must close it on failure
      * @param serverId the expected peer
+     * @param hosts the hosts that are listed for it
      */
-    PeerStream opened(Socket socket, long serverId) throws IOException {
+    PeerStream opened(Socket socket, long serverId, List<String> hosts) throws IOException {
         if (tls == null || !settings.dialsByTls()) {
             return PeerStream.plain(socket);
         }
@@ -148,7 +149,7 @@ final class PeerAuthenticator {
         socket.setSoTimeout(responseTimeoutMillis);
         try {
             RedirectableSocket raw = new RedirectableSocket(socket);
-            SSLSocket secure = tls.dialed(raw, peerAddresses.hosts(serverId));
+            SSLSocket secure = tls.dialed(raw, hosts);
             secure.setSoTimeout(0);
             // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
             // side, so a rejection appears only at the first read.
@@ -194,11 +195,10 @@ final class PeerAuthenticator {
     }
 
     /** Authenticates this server with SASL on an outgoing connection, if configured. */
-    void authenticateSelf(PeerStream stream, long serverId) throws IOException {
+    void authenticateSelf(PeerStream stream, long serverId, List<String> hosts) throws IOException {
         if (sasl == null) {
             return;
         }
-        List<String> hosts = peerAddresses.hosts(serverId);
         stream.readTimeoutMillis(responseTimeoutMillis);
         try {
             sasl.authenticateSelf(stream, hosts.get(0));

@@ -143,8 +143,8 @@ final class QuorumLinks implements MemberLinks {
         try {
             socket = dial.open();
             trackSocket(socket);
-            PeerStream stream = authenticator.opened(socket, serverId);
-            authenticator.authenticateSelf(stream, serverId);
+            PeerStream stream = authenticator.opened(socket, serverId, peerAddresses.hosts(serverId));
+            authenticator.authenticateSelf(stream, serverId, peerAddresses.hosts(serverId));
             failures.succeeded(serverId);
             handToLoop(stream, () -> onConnected(linkId, stream));
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import java.io.IOException;
@@ -45,11 +46,11 @@ class SecureLinksTest {
     }
 
     private String files(String name, InetAddress address) throws Exception {
-        X509Bundle own = new CertificateBuilder()
-                .ecp256()
-                .subject("CN=" + name)
-                .addSanIpAddress(address)
-                .buildIssuedBy(authority);
+        return files(name, new CertificateBuilder().addSanIpAddress(address));
+    }
+
+    private String files(String name, CertificateBuilder hosts) throws Exception {
+        X509Bundle own = hosts.ecp256().subject("CN=" + name).buildIssuedBy(authority);
         Path files = Files.createDirectories(directory.resolve(name));
         Files.writeString(files.resolve("tls.crt"), own.getCertificatePathPEM());
         Files.writeString(files.resolve("tls.key"), own.getPrivateKeyPEM());
@@ -116,6 +117,23 @@ class SecureLinksTest {
             restartAll(ensemble, "/tls-first");
             ensemble.with("portUnification", "false");
             restartAll(ensemble, "/tls");
+        }
+    }
+
+    @Test
+    void aNamedServerProvesItsMembershipWithACertificateForItsOwnHost() throws Exception {
+        try (TestEnsemble ensemble = ensemble(files("member", InetAddress.getLoopbackAddress()))
+                .with("sslQuorum", "true")
+                .with("ssl.clientAuth", "none")
+                .protectingData()
+                .startAll()) {
+            ensemble.createEverywhere("/protected");
+            String entry = ensemble.oneMore("observer", "localhost");
+            ensemble.all().forEach(member -> member.consensus().handle(new ConsensusEvent.ServersNamed(entry)));
+            ensemble.with("ssl.keyStore.location", files("joiner", new CertificateBuilder().addSanDnsName("localhost")))
+                    .start(4);
+            ensemble.awaitEverywhere("/protected");
+            assertTrue(ensemble.server(4).has("/protected"));
         }
     }
 

@@ -29,6 +29,7 @@ final class TestEnsemble implements AutoCloseable {
     private final Map<String, String> further = new HashMap<>();
     private final List<String> missing = new ArrayList<>();
     private PeerSockets network = PeerSockets.plain();
+    private boolean protectsData;
 
     /** Ports of servers that never ran, kept open so that no other process gets them. */
     private final Map<Integer, ServerSocket> held = new HashMap<>();
@@ -52,6 +53,12 @@ final class TestEnsemble implements AutoCloseable {
         return this;
     }
 
+    /** Makes the servers that are started from now on demand proofs of membership. */
+    TestEnsemble protectingData() {
+        protectsData = true;
+        return this;
+    }
+
     /** Sets the network of the servers that are started from now on. */
     TestEnsemble over(PeerSockets other) {
         network = other;
@@ -66,9 +73,14 @@ final class TestEnsemble implements AutoCloseable {
 
     /** Adds the line of a server that is to join, and returns it in the format of a request. */
     String oneMore(String role) {
+        return oneMore(role, "127.0.0.1");
+    }
+
+    /** Like {@link #oneMore(String)}, with another name of the loopback address. */
+    String oneMore(String role, String host) {
         long id = members.toString().lines().count() + 1;
         String line =
-                "server.%d=127.0.0.1:%d:%d:%s;127.0.0.1:%d".formatted(id, freePort(), freePort(), role, freePort());
+                "server.%d=%s:%d:%d:%s;127.0.0.1:%d".formatted(id, host, freePort(), freePort(), role, freePort());
         members.append(line).append(System.lineSeparator());
         return line;
     }
@@ -144,6 +156,9 @@ final class TestEnsemble implements AutoCloseable {
             }
         });
         running.put(id, server);
+        if (protectsData) {
+            server.protectData();
+        }
         server.start();
         return server;
     }

@@ -65,6 +65,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
     private final List<TouchedSession> touched = new ArrayList<>();
     private @Nullable String stopped;
     private String members = "";
+    private Optional<ConsensusEvent.AdmissionPolicy> admission = Optional.empty();
 
     TinyServer(Storage storage, ServerSurroundings surroundings, PeerSockets sockets) {
         this.storage = storage;
@@ -74,6 +75,11 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         log = new LogThread(storage.log(), consensus::logged);
         logThread = surroundings.threads("log").newThread(log);
         recover();
+    }
+
+    /** Makes this server demand proofs of membership. It has no secret, so each learner must pass at its listed address. */
+    void protectData() {
+        admission = Optional.of(new ConsensusEvent.AdmissionPolicy(true, true, true, List.of()));
     }
 
     void start() {
@@ -379,7 +385,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
 
     @Override
     public Optional<ConsensusEvent.AdmissionPolicy> initialAdmission() {
-        return Optional.empty();
+        return admission;
     }
 
     @Override
