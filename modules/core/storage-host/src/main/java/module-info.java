@@ -10,7 +10,10 @@ module io.zookit.storagehost {
     exports io.zookit.storagehost;
     exports io.zookit.storagehost.framed to
             io.zookit.tck;
-    exports io.zookit.storagehost.layout;
+    exports io.zookit.storagehost.layout to
+            io.zookit.cli,
+            io.zookit.kernel,
+            io.zookit.server;
     exports io.zookit.storagehost.remote to
             io.zookit.kernel,
             io.zookit.server;

@@ -34,13 +34,13 @@ class SetVersionIT {
         assumeTrue(Files.exists(Maven.source().resolve(".git")), "the sources are not a git clone");
         shell(0, "(cd \"$SOURCE\" && git ls-files -z | tar --null -T - -cf -) | tar -xf -");
         String library = "<artifactId>library</artifactId><version>" + VERSION + "</version>";
-        Files.writeString(checkout.resolve("docs/library.md"), library);
+        Files.writeString(checkout.resolve("deploy/library.md"), library);
         shell(0, "git init -q && git add .");
 
         shell(2, "assembly/set-version.sh v98");
         String remaining = shell(0, "assembly/set-version.sh 98.0.0-SNAPSHOT");
 
-        assertTrue(remaining.contains("docs/library.md:1:" + library), remaining);
+        assertTrue(remaining.contains("deploy/library.md:1:" + library), remaining);
         for (String file : List.of("pom.xml:", "ProductVersion.java:", "Chart.yaml:", ".kts:", "extend/plugins.md:")) {
             assertFalse(remaining.contains(file), remaining);
         }
