@@ -95,7 +95,7 @@ final class PeerComponents {
         isShadow = options.sessionScope() == SessionScope.SHADOW;
     }
 
-    /** A shadow answers challenges only to learn why it has to wait. */
+    /** A shadow responds to challenges only to learn why it has to wait. */
     Optional<AdmissionPolicy> initialAdmission() {
         return secret != null
                 ? Optional.of(secret.verification().policy())

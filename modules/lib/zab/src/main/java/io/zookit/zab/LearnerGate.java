@@ -33,7 +33,7 @@ final class LearnerGate {
         private final long id;
         private final long sinceMillis;
 
-        /** Both are empty if the learner answers no challenge. The token never travels to the learner on its link. */
+        /** Both are empty if the learner responds to no challenge. The token never travels to the learner on its link. */
         private String nonce = "";
 
         private String token = "";

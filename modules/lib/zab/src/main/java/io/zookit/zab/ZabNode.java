@@ -209,7 +209,7 @@ public final class ZabNode {
     // ---- admission
 
     /**
-     * Makes this node send and answer challenges. Call before {@link #start}.
+     * Makes this node send and respond to challenges. Call before {@link #start}.
      *
      * @param stored the state last saved by {@link ZabEffects#saveAdmission}
      * @param peersAuthenticate whether TLS or SASL admits only members, and so replaces the challenges

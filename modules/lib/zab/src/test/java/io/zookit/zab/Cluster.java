@@ -75,7 +75,7 @@ final class Cluster {
         }
     }
 
-    /** Makes the servers that start from now on answer challenges, and give the secret to each that serves. */
+    /** Makes the servers that start from now on respond to challenges, and give the secret to each that serves. */
     void protectsData() {
         servers.values().forEach(server -> server.proves = true);
     }

@@ -245,7 +245,7 @@ final class SimulatedQuorumLink implements Endpoint<SimulatedQuorumLink.Item>, T
     }
 
     private void put(QuorumMessage message) {
-        // A challenge says nothing about the history.
+        // A challenge does not depend on the history.
         if (!(message instanceof QuorumMessage.Challenge)) {
             process.repair().requireTrust("sends a quorum message");
         }

@@ -68,7 +68,7 @@ public final class AdmissionRule {
         return state;
     }
 
-    /** Returns whether this server sends and answers challenges. */
+    /** Returns whether this server sends and responds to challenges. */
     public boolean isSupported() {
         return supported;
     }
@@ -86,7 +86,7 @@ public final class AdmissionRule {
     /**
      * Returns whether a learner must pass before it joins. Those of a new ensemble do so ahead of the rule, so that its start closes no link.
      *
-     * @param canProve whether the learner answers challenges
+     * @param canProve whether the learner responds to challenges
      */
     public boolean demandsProof(boolean canProve) {
         return applies() || (canProve && isEnabled() && state.protectsData() && log.lastZxid() == 0);
@@ -94,7 +94,7 @@ public final class AdmissionRule {
 
     /** Returns what a learner signs. With both ids, its response is worthless on the link of any other pair of servers. */
     public static String challengeText(long learner, long upstream, String nonce) {
-        return "learner " + learner + " of server " + upstream + " answers " + nonce;
+        return "learner " + learner + " of server " + upstream + " signs " + nonce;
     }
 
     /** Returns the signatures of a text under each secret, separated by spaces. */
