@@ -225,7 +225,17 @@ public final class Main implements ToolContext {
                 line.getOut().flush();
                 return ExitCodes.NORMAL;
             }
-            return new CommandLine.RunLast().execute(parsed);
+            try {
+                return new CommandLine.RunLast().execute(parsed);
+            } catch (OutOfMemoryError exhausted) {
+                // Java would exit with 1, which scripts take for a command that has run to its end.
+                line.getErr()
+                        .println(
+                                "Out of memory: " + exhausted.getMessage()
+                                        + ". Increase the tool's heap, for example with JVMFLAGS=-Xmx4g, and repeat the command.");
+                line.getErr().flush();
+                return ExitCodes.NO_DATA_ACCESS;
+            }
         });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             // The message of a FileSystemException may be only the file name; its class gives the reason.

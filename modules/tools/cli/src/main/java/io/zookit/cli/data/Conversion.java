@@ -129,9 +129,6 @@ record Conversion(DataLocation origin, DataLocation target, boolean setAside, bo
                         + copy.location().replace(File.separator + Directories.STAGING, ""));
                 out.flush();
             });
-        } catch (OutOfMemoryError tooLarge) {
-            throw new ToolException(
-                    "the tree does not fit in the tool's heap, so nothing was changed. Increase the heap, for example with JVMFLAGS=-Xmx4g");
         }
         if (inPlace
                 && !origin.directory().hasFolder()
