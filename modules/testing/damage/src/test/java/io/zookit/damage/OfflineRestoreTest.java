@@ -206,6 +206,45 @@ class OfflineRestoreTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void dataWhoseKeyIsLostIsSetAside(boolean hasNewKey) throws IOException {
+        try (Server server = server("old", Layout.ENCRYPTED)) {
+            Path file = fill(server);
+            server.stop();
+            restore(file, server, "--set-aside", "--epoch-margin", "5000").expect(0, "in epoch 5000");
+            Map<String, String> expected = treeOf(server.start());
+            server.stop();
+            if (hasNewKey) {
+                Path keys = Files.writeString(directory.resolve("new.keys"), "B".repeat(42) + "A=");
+                server.set("storage.encrypted.keyFile", keys);
+            } else {
+                server.set("storage.encrypted.keyFile", null).set("plugin.storage", "mapdb");
+            }
+            DirectoryImage old = server.image();
+            restore(file, server).expect(hasNewKey ? 3 : 2, "key");
+            old.assertUnchanged(server.dataDir);
+
+            ToolRun run = restore(file, server, "--set-aside");
+            run.expect(0, "may have an epoch above 5000");
+            run.expect(0, "in epoch 6000");
+            run.expect(0, "The old data is kept");
+            assertEquals(expected, treeOf(server.start()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 0xff})
+    void aDamagedRecordOfTheOwnerIsReplaced(int filler) throws IOException {
+        try (Server server = server("old", Layout.MAPDB)) {
+            Path file = fill(server);
+            server.stop();
+            Files.write(server.dataDir.resolve("storage-owner"), new byte[] {(byte) filler});
+            restore(file, server, "--set-aside").expect(0, "The old data is kept");
+            assertTrue(treeOf(server.start()).containsKey("/app/ttl"));
+        }
+    }
+
     @Test
     void invalidInputChangesNothing() throws IOException {
         try (Server server = server("old", Layout.MAPDB_SPLIT)) {

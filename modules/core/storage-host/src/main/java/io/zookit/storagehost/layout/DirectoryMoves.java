@@ -58,10 +58,7 @@ public final class DirectoryMoves {
             }
         }
         // The record keeps the paths of the old storages, which an operator may move back.
-        Path record = config.dataDir().resolve(StorageOwnership.FILE);
-        if (Files.exists(record)) {
-            Directories.replaceFile(staging().dataDir(), StorageOwnership.FILE, Files.readString(record));
-        }
+        StorageOwnership.read(config).writeTo(staging().dataDir());
     }
 
     /** Writes the journal of a tool's command, once the new data is durable. */

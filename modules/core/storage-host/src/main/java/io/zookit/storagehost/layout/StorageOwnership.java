@@ -130,9 +130,16 @@ public final class StorageOwnership {
             entries.remove(EXCLUSIVE);
         }
         if (!entries.equals(before)) {
+            writeTo(directories.getFirst());
+        }
+    }
+
+    /** Writes the record to a data directory, unless it was missing or damaged. */
+    void writeTo(Path dataDir) throws IOException {
+        if (!entries.isEmpty()) {
             StringBuilder text = new StringBuilder();
             entries.forEach((key, value) -> text.append(key + "=" + value + "\n"));
-            Directories.replaceFile(directories.get(0), FILE, text.toString());
+            Directories.replaceFile(dataDir, FILE, text.toString());
         }
     }
 
