@@ -13,8 +13,12 @@ import org.postgresql.Driver;
 
 /** Provides the storage {@code postgres}. */
 public final class PostgresStorageProvider implements RemoteStorageProvider {
-    /** The group has the hosts and the database. The parameters may include a password. */
-    private static final Pattern URL = Pattern.compile("jdbc:postgresql://([^/?@]+/[^/?@;&=]+)(\\?.*)?");
+    /**
+     * The group has the hosts and the database. The parameters may include a password. After a wrong separator, it would be part of another
+     * value, which error messages show.
+     */
+    private static final Pattern URL =
+            Pattern.compile("jdbc:postgresql://([^/?@]+/[^/?@;&=]+)(\\?(?!.*[^&\\w]\\w*(?i:password)=).*)?");
 
     /** Called by {@code ServiceLoader}. */
     public PostgresStorageProvider() {}
@@ -46,7 +50,8 @@ public final class PostgresStorageProvider implements RemoteStorageProvider {
         Matcher parts = URL.matcher(url);
         // The driver's own error would show the whole URL.
         if (!parts.matches() || Driver.parseURL(url, null) == null) {
-            throw settings.invalid("url", "expected jdbc:postgresql://HOST:PORT/DATABASE, with optional ?PARAMETERS");
+            throw settings.invalid(
+                    "url", "expected jdbc:postgresql://HOST:PORT/DATABASE, with optional ?NAME=VALUE&NAME=VALUE");
         }
         String name = settings.text("name")
                 .filter(text -> text.matches("[\\w.-]{1,100}"))

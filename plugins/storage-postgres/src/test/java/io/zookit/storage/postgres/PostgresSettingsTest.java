@@ -25,7 +25,8 @@ class PostgresSettingsTest {
 
     @Test
     void theLocationOmitsTheParameters() {
-        try (Storage storage = create("jdbc:postgresql://db1:5432,db2:5432/main?password=secret", "prod")) {
+        try (Storage storage =
+                create("jdbc:postgresql://db1:5432,db2:5432/main?password=secret&sslpassword=x", "prod")) {
             assertEquals("postgresql://db1:5432,db2:5432/main (name prod)", storage.location());
         }
     }
@@ -38,6 +39,9 @@ class PostgresSettingsTest {
                 "jdbc:postgresql://db",
                 "jdbc:postgresql://user:secret@db/main",
                 "jdbc:postgresql://db/main;password=secret",
+                "jdbc:postgresql://db/main?sslmode=require;password=secret",
+                "jdbc:postgresql://db/main?user=zookit?password=secret",
+                "jdbc:postgresql://db/main?sslkey=key sslpassword=secret",
                 "jdbc:postgresql://db:port/main?password=secret"
             })
     void anInvalidUrlIsRefused(String url) {
