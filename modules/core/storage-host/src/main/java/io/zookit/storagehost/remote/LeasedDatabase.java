@@ -56,6 +56,9 @@ final class LeasedDatabase implements RemoteBlobs.Access {
 
     private boolean hasFoundLoss;
 
+    /** The latest record that was read before the takeover. A database with an earlier one has lost commits. */
+    private LeaseRecord latestSeen = LeaseRecord.NONE;
+
     /** @param term counts the uninterrupted periods of validity */
     private record Validity(long term, long untilMillis) {}
 
@@ -94,10 +97,14 @@ final class LeasedDatabase implements RemoteBlobs.Access {
         }
         while (true) {
             long nowMillis = clock.monotonicMillis();
-            if (seen.owner() != owner && nowMillis - seenMillis < seen.millis() + seen.millis() / 4) {
+            boolean isOutdated = seen.generation() < latestSeen.generation();
+            latestSeen = isOutdated ? latestSeen : seen;
+            long heldMillis = Math.max(seen.millis(), latestSeen.millis());
+            if (seen.owner() != owner && nowMillis - seenMillis < heldMillis + heldMillis / 4) {
                 connection.pause();
             } else {
                 LeaseRecord next = seen.completed(open).next(owner, leaseMillis);
+                next = isOutdated ? next.withCopy(next.copy(), true) : next;
                 if (open.replaceLease(seen.text(), next.text())) {
                     lease = next;
                     lengths.clear();
@@ -155,7 +162,7 @@ final class LeasedDatabase implements RemoteBlobs.Access {
 
     private void update(UnaryOperator<LeaseRecord> edit) {
         change(open -> {
-            LeaseRecord next = edit.apply(lease.next(owner, leaseMillis));
+            LeaseRecord next = edit.apply(lease.next(owner, leaseMillis)).withDataOf(lengths);
             long sentMillis = clock.monotonicMillis();
             if (!open.replaceLease(lease.text(), next.text())) {
                 return false;
@@ -277,6 +284,7 @@ final class LeasedDatabase implements RemoteBlobs.Access {
                     owner,
                     generation,
                     Math.max(stored.millis(), leaseMillis),
+                    stored.hasData(),
                     copy,
                     stored.hasLostWrites() || hasFoundLoss);
             if (open.replaceLease(stored.text(), next.text())) {

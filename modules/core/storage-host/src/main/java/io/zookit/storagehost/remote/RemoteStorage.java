@@ -111,7 +111,7 @@ public final class RemoteStorage implements ForwardingStorage {
     /** Reports the mark as damage, so that a startup and the tools refuse the data, and a salvage can still read it. */
     private void requireUnmarked(LeaseRecord lease) {
         if (lease.hasLostWrites()) {
-            throw new CorruptStorageException(location() + " has lost acknowledged writes, or its lease was deleted");
+            throw new CorruptStorageException(location() + " has lost acknowledged writes, or its lease");
         }
     }
 

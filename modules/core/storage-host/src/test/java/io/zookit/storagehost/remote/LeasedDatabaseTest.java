@@ -155,7 +155,7 @@ class LeasedDatabaseTest implements ServerClock {
 
     @Test
     void aSuccessorWaitsForTheDurationOfTheOwnersLease() {
-        database.lease = new LeaseRecord(77, 5, 60_000, 1, false).text();
+        database.lease = new LeaseRecord(77, 5, 60_000, false, 1, false).text();
         long beganMillis = nowMillis;
         var _ = server();
         assertEquals(beganMillis + 75_000, nowMillis);
@@ -253,6 +253,38 @@ class LeasedDatabaseTest implements ServerClock {
     }
 
     @Test
+    void aWaitingServerMarksADatabaseThatReturnsToAnEarlierState() {
+        Runnable empty = database.backup();
+        server().release();
+        for (Runnable restore : List.of(database.backup(), empty)) {
+            LeasedDatabase first = server();
+            append(first, "1/log", "a");
+            whileSleeping = () -> {
+                whileSleeping = () -> {};
+                restore.run();
+            };
+            assertTrue(server().lease().hasLostWrites());
+            assertEquals(0, first.term(), "the owner's lease has ended before the takeover");
+        }
+    }
+
+    @Test
+    void aWaitingServerAcceptsAnEarlierStateThatTheOwnerHasVerified() {
+        LeasedDatabase first = server();
+        append(first, "1/log", "a");
+        Runnable restore = database.backup();
+        first.renew();
+        whileSleeping = () -> {
+            whileSleeping = () -> {
+                whileSleeping = () -> {};
+                first.renew();
+            };
+            restore.run();
+        };
+        assertFalse(server().lease().hasLostWrites());
+    }
+
+    @Test
     void aLostSwitchIsMarked() {
         LeasedDatabase tool = server();
         append(tool, "2/log", "a");
@@ -286,6 +318,18 @@ class LeasedDatabaseTest implements ServerClock {
         LeaseRecord lease = server().lease();
         assertEquals(2, lease.copy());
         assertTrue(lease.hasLostWrites());
+    }
+
+    @Test
+    void aLeaseWithoutItsBlobsIsMarked() {
+        server().release();
+        LeasedDatabase first = server();
+        assertFalse(first.lease().hasLostWrites(), "no data was written yet");
+        append(first, "1/log", "a");
+        first.release();
+        database.blobs.clear();
+        server().release();
+        assertTrue(server().lease().hasLostWrites());
     }
 
     @Test
