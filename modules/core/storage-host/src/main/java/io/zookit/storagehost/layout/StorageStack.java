@@ -82,7 +82,10 @@ public final class StorageStack {
         }
         if (top == null) {
             Storage innermost = StorageAdapters.create(provider, context, unreported);
-            remote = innermost instanceof RemoteStorage database ? database : null;
+            if (innermost instanceof RemoteStorage database) {
+                database.requireCodecs(layers.subList(1, codecs + 1).reversed());
+                remote = database;
+            }
             return innermost;
         }
         if (layer <= codecs && provider instanceof StorageCodecProvider codec) {

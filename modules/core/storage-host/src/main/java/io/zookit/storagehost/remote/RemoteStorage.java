@@ -5,6 +5,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.RemoteByteStorage;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.storagehost.framed.FramedStorage;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +24,16 @@ public final class RemoteStorage implements ForwardingStorage {
     private static final int RENEWALS_PER_LEASE = 5;
     private static final long OWNER_BOUND = 1_000_000_000_000_000_000L;
 
+    /** Starts the name of a blob that lists the codecs of an encoded copy. Without it, the data would look corrupt to other codecs. */
+    private static final String CODECS = "codecs.";
+
     private final RemoteByteStorage plugin;
     private final PluginContext context;
     private LeasedDatabase database;
     private @Nullable ScheduledExecutorService renewals;
     private volatile FramedStorage wrapped;
     private volatile boolean isServer;
+    private volatile String codecs = "";
 
     /** The number of the new copy that this storage writes, or 0 if it has the current one. */
     private long stagedCopy;
@@ -61,6 +67,26 @@ public final class RemoteStorage implements ForwardingStorage {
                 + ", so copying dataDir saves nothing. Back up that database, or use bin/zkTool.sh backup";
     }
 
+    /** Names the codecs around this unopened storage, from the outermost. It refuses data that has other codecs. */
+    public void requireCodecs(List<String> ids) {
+        codecs = String.join(".", ids);
+    }
+
+    private void checkCodecs(RemoteBlobs blobs) {
+        List<String> names = blobs.names();
+        String stored = names.stream()
+                .filter(name -> name.startsWith(CODECS))
+                .map(name -> name.substring(CODECS.length()))
+                .collect(Collectors.joining());
+        if (!names.isEmpty() && !stored.equals(codecs)) {
+            String prefix = stored.isEmpty() ? "no codec" : stored.replace('.', '+') + "+";
+            throw new StorageException(
+                    location() + " was written with " + prefix
+                            + " in plugin.storage. Use the same value, or convert the data to another name",
+                    null);
+        }
+    }
+
     /** Lets this unopened storage and another one of the same tool, with the same location, be open at the same time. */
     public synchronized void shareLease(RemoteStorage other) {
         database = other.database;
@@ -86,7 +112,7 @@ public final class RemoteStorage implements ForwardingStorage {
     /**
      * Returns 0 while the lease is not valid, and otherwise a number that changes after each lapse. Thread-safe, and never blocks.
      *
-     * @throws io.zookit.spi.storage.StorageException if the lease is lost for good
+     * @throws StorageException if the lease is lost for good
      */
     public long leaseTerm() {
         return database.term();
@@ -100,12 +126,17 @@ public final class RemoteStorage implements ForwardingStorage {
 
     private synchronized void openForReading() {
         if (wrapped.archive().isEmpty()) {
-            wrapped = framed(database, stagedCopy == 0 ? database.lease().copy() : stagedCopy);
+            checkCodecs(blobs());
+            wrapped = framed(database, blobs().copy());
             wrapped.openForReading();
         }
         if (stagedCopy == 0) {
             requireUnmarked(database.lease());
         }
+    }
+
+    private RemoteBlobs blobs() {
+        return new RemoteBlobs(database, stagedCopy == 0 ? database.lease().copy() : stagedCopy);
     }
 
     /** Reports the mark as damage, so that a startup and the tools refuse the data, and a salvage can still read it. */
@@ -119,6 +150,9 @@ public final class RemoteStorage implements ForwardingStorage {
     public synchronized void open() {
         acquireLease();
         openForReading();
+        if (!codecs.isEmpty() && blobs().names().isEmpty()) {
+            blobs().append(CODECS + codecs, 0, new byte[1]);
+        }
         wrapped.open();
     }
 
@@ -128,6 +162,7 @@ public final class RemoteStorage implements ForwardingStorage {
         DatabaseView access = newView();
         Runnable opening = () -> {
             LeaseRecord lease = access.open();
+            checkCodecs(new RemoteBlobs(access, lease.copy()));
             view.wrapped = framed(access, lease.copy());
             view.wrapped.openForReading();
             requireUnmarked(lease);

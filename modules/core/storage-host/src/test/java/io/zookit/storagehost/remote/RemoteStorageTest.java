@@ -2,6 +2,7 @@ package io.zookit.storagehost.remote;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -134,6 +136,40 @@ class RemoteStorageTest implements PluginContext {
             assertEquals(Optional.of(1L), salvage.switchTo(copy));
         }
         assertCurrent(9);
+    }
+
+    @Test
+    void dataWithOtherCodecsIsRefusedAndNotReportedAsDamage() {
+        try (RemoteStorage plain = storage()) {
+            write(plain, 1);
+        }
+        assertRefused(List.of("encrypted"), "was written with no codec");
+        try (RemoteStorage staged = storage()) {
+            staged.requireCodecs(List.of("zip", "encrypted"));
+            long copy = staged.stage();
+            write(staged, 2);
+            assertEquals(Optional.of(1L), staged.switchTo(copy));
+        }
+        assertRefused(List.of(), "was written with zip+encrypted+");
+        assertRefused(List.of("encrypted", "zip"), "was written with zip+encrypted+");
+        try (RemoteStorage same = storage()) {
+            same.requireCodecs(List.of("zip", "encrypted"));
+            same.open();
+            assertEquals(2, same.log().lastZxid());
+        }
+    }
+
+    private void assertRefused(List<String> codecs, String text) {
+        try (RemoteStorage other = storage()) {
+            other.requireCodecs(codecs);
+            try (Storage view = other.readOnlyView().orElseThrow()) {
+                for (Storage storage : List.of(other, view, other.lockedView().orElseThrow())) {
+                    StorageException refusal = assertThrows(StorageException.class, storage::open);
+                    assertFalse(refusal.isDamage());
+                    assertTrue(String.valueOf(refusal.getMessage()).contains(text), refusal.getMessage());
+                }
+            }
+        }
     }
 
     @Override
