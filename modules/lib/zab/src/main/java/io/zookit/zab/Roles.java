@@ -75,8 +75,7 @@ final class Roles implements Transitions {
 
     /** Returns whether the current election may make this server the leader soon. */
     boolean mayBeElected() {
-        return role.state() == PeerState.LOOKING
-                && !retries.isYielding();
+        return role.state() == PeerState.LOOKING && !retries.isYielding();
     }
 
     /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */
