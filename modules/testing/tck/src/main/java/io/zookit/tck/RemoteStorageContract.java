@@ -116,7 +116,7 @@ public abstract class RemoteStorageContract {
         untested("crashDatabase");
     }
 
-    private static <T> T untested(String method) {
+    private static Map<String, String> untested(String method) {
         return abort("NOT TESTED: the fixture has no capability " + method + ". Override that method");
     }
 
