@@ -23,13 +23,13 @@ class MessageRulesTest {
             "sasl.KerberosLogin",
             "sasl.LoginSection",
             "sasl.SaslFailure",
-            "health.SocketNetwork",
+            "memberstatus.SocketNetwork",
             "tls.HandshakeFailure",
             "tls.Stores",
             // The text comes from another process, which may be ZooKeeper or an earlier release.
-            "health.MemberStatusCodec",
+            "memberstatus.MemberStatusCodec",
             "health.QueryException",
-            "health.SrvrResponse",
+            "memberstatus.SrvrResponse",
             "cli.rollout.CheckResult",
             // The text is the content of a stored file, and so part of a released format.
             "storagehost.layout.RollbackMarker",
