@@ -222,7 +222,9 @@ class RepairTest {
         try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             ensemble.server(2).set("digest.enabled", false);
             ensemble.start(2, 3);
-            ensemble.server(1).tool("resync", "--server", ensemble.addresses()).expect(1, "The servers [2");
+            ensemble.server(1)
+                    .tool("resync", "--server", ensemble.addresses())
+                    .expect(1, "server 2 needs digest.enabled=true");
             assertEquals(List.of(), ensemble.server(1).setAside());
         }
     }
