@@ -51,6 +51,8 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl git gnupg procps zstd
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          # The job has a HOME of its own, but Java takes the home directory from the user database.
+          mkdir -p ~/.m2 && ln -s ~/.m2 ~root/.m2
           cd "$RUNNER_TEMP"
           curl -fsSL -o maven.tar.gz "https://archive.apache.org/dist/maven/maven-3/$MAVEN/binaries/apache-maven-$MAVEN-bin.tar.gz"
           echo "$MAVEN_SHA512  maven.tar.gz" | sha512sum --check
@@ -80,7 +82,7 @@ jobs:
         with:
           key: dependencies-${{ hashFiles('**/pom.xml', '.ci/install-tools.sh', '.ci/lint.sh') }}
           path: |
-            /root/.m2/repository
+            ~/.m2/repository
             ~/.cache/zookit-ci
             ~/.npm
       - run: .ci/run ${{ matrix.part }}
@@ -90,7 +92,7 @@ jobs:
         with:
           key: ${{ steps.dependencies.outputs.cache-primary-key }}
           path: |
-            /root/.m2/repository
+            ~/.m2/repository
             ~/.cache/zookit-ci
             ~/.npm
       - name: Keep the test reports
