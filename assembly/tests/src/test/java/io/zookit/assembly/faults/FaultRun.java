@@ -15,6 +15,7 @@ import io.zookit.assembly.fixture.ProductionSecurity;
 import io.zookit.assembly.fixture.SlowDisk;
 import io.zookit.assembly.fixture.Timing;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.Znodes;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.ZooDefs.Ids;
 
@@ -165,8 +167,9 @@ public final class FaultRun implements AutoCloseable {
 
     /** Starts the workload, and waits until every member has completed a write. */
     void startClients() throws Exception {
-        if (schedule.has(Option.PRODUCTION)) {
-            Waiting.until(this::protectRoot, () -> "the root is protected");
+        if (schedule.has(Option.PRODUCTION)
+                || schedule.members().stream().allMatch(plan -> plan.software() == Software.BUILD)) {
+            Waiting.until(this::protectData, () -> "the data is protected");
         }
         workload = Workload.start(ensemble, schedule.timing(), schedule.has(Option.LOCAL_SESSIONS), schedule.seed());
         dataFaults = new DataFaults(schedule, ensemble, workload, this::record);
@@ -177,10 +180,14 @@ public final class FaultRun implements AutoCloseable {
         workload.awaitWrites(ensemble.members());
     }
 
-    /** Returns false if an election has closed the connection. */
-    private boolean protectRoot() throws Exception {
+    /** Makes the members prove their membership, by TLS or else by challenges. Returns false if an election has closed the connection. */
+    private boolean protectData() throws Exception {
         try (Client client = ensemble.client()) {
-            client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
+            if (schedule.has(Option.PRODUCTION)) {
+                client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
+            } else {
+                client.zk().create("/protected", null, Znodes.PROTECTED, CreateMode.PERSISTENT_SEQUENTIAL);
+            }
             return true;
         } catch (ConnectionLossException closed) {
             return false;

@@ -4,6 +4,7 @@ import static io.zookit.assembly.fixture.Member.Kind.APACHE;
 import static io.zookit.assembly.fixture.Member.Kind.OURS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +80,42 @@ class AdmissionIT {
             ensemble.start(4);
             ensemble.awaitServes(4);
             awaitStatus(servers, "A host that connects as server 4 is not in the membership");
+        }
+    }
+
+    /** No key was needed for the rollback, because the ensemble protected no data then. */
+    @Test
+    void theFirstProtectedAclLeavesAMajorityOfZooKeeperItsOwnLeader() throws Exception {
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory, 3).with("plugin.storage=files").startAll()) {
+            Member remaining = ensemble.awaitLeader();
+            remaining.process().awaitLine("session secret protects new sessions");
+            // A ZooKeeper member needs a history to start from.
+            remaining.connect().close();
+            for (Member member : ensemble.members()) {
+                if (member != remaining) {
+                    member.end();
+                    member.becomes(APACHE);
+                    member.startAgain();
+                    ensemble.awaitServes(member.id());
+                }
+            }
+            assertEquals(remaining, ensemble.awaitLeader());
+
+            try (Client client = remaining.connect()) {
+                assertThrows(ConnectionLossException.class, () -> Znodes.protect(client.zk()));
+            }
+
+            Waiting.until(
+                    () -> ensemble.leader()
+                            .filter(leader -> leader.kind() == APACHE)
+                            .isPresent(),
+                    ensemble::text);
+            ensemble.awaitAll();
+            try (Client client = remaining.connect()) {
+                Znodes.protect(client.zk());
+            }
+            ensemble.assertConsistent("after the protected write");
         }
     }
 

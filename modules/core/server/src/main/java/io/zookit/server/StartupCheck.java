@@ -95,7 +95,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
                 StoredValues.ifIntact(StoredValues.withoutOpening(plugins.storage()), StoredValue.ADMISSION.key());
         if (admission != null
                 && AdmissionState.parse(new String(admission, StandardCharsets.UTF_8))
-                        .demandsProof()
+                        .started()
                 && PeerSecurityKey.QUORUM_VERIFY_MEMBERS.flag(directory.config())
                 && ExposureSummary.admitsAnonymousPeers(directory.config())) {
             problems.add(new Problem(Problem.Severity.NOTE, AdmissionRefusal.ROLLBACK_STEP + "."));

@@ -18,7 +18,7 @@ public enum AdmissionRefusal {
 
     /** What must precede a rollback, without the initial capital and the final period. */
     public static final String ROLLBACK_STEP =
-            "the ensemble protects data, and refuses Apache ZooKeeper and releases before 2.1.0. Before a rollback, set"
+            "the ensemble refuses Apache ZooKeeper and releases before 2.1.0 as soon as it protects data. Before a rollback, set"
                     + " quorum.verifyMembers=false on all members, and run zkTool.sh reload";
 
     private final String explanation;

@@ -8,6 +8,7 @@ import io.zookit.wire.ServerLine;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
 import io.zookit.zab.tracker.AdmissionRule;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.AddressChallenge;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -206,6 +208,17 @@ final class LearnerGate {
             }
         }
         calls.forEach((entry, tokens) -> effects.call(entry, AddressChallenge.of(members.self(), tokens)));
+        if (isQuorum(applicant -> applicant.refusal == AdmissionRefusal.UNSUPPORTED, Membership.NO_SERVER)
+                && !isQuorum(applicant -> applicant.withheld == null, members.self())) {
+            roles.resign("a quorum runs Apache ZooKeeper or an earlier release, and needs a leader that admits it");
+        }
+    }
+
+    /** Returns whether some learners form a quorum, together with one further server. */
+    private boolean isQuorum(Predicate<Applicant> selected, long further) {
+        List<Long> ids =
+                open().stream().filter(selected).map(applicant -> applicant.id).toList();
+        return members.quorum().holds(id -> id == further || ids.contains(id));
     }
 
     /** A member's own entry is left out, because it often has a wildcard address. */

@@ -40,6 +40,7 @@ final class Roles implements Transitions {
     private final AdmissionRule admission;
     private final OutageScope outage;
     private ActiveRole role = new ActiveRole();
+    private long roleStartMillis;
     private long lastLeaderLink;
     private boolean established;
     private boolean serving;
@@ -126,9 +127,19 @@ final class Roles implements Transitions {
         effects.closeLink(link, reason);
     }
 
+    /** Stops leading if the other voters have had time to join, and lets them elect another leader. */
+    void resign(String reason) {
+        if (role.state() == PeerState.LEADING && clock.nowMillis() - roleStartMillis >= clock.tickMillis() / 2) {
+            // Each member of a minority may have to resign in turn.
+            retries.yieldElection((long) clock.tickMillis() * members.voters().size());
+            startElection(reason);
+        }
+    }
+
     private void become(ActiveRole next) {
         role.end();
         role = next;
+        roleStartMillis = clock.nowMillis();
         members.statusChanged();
         earlyLearners.roleChanged(next);
         next.enter();
@@ -199,7 +210,8 @@ final class Roles implements Transitions {
         effects.electionStarted(reason);
         retries.attemptEnded(established);
         if (role.isDeposedByPause()) {
-            retries.yieldElection();
+            // This server may pause again.
+            retries.yieldElection(settings.timing().heartbeat() / 2);
         } else if (role.hasDeposedLeader()) {
             retries.avoid(role.leader(), storage.epochs().current());
         }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.wire.AdmissionRefusal;
 import io.zookit.wire.AdmissionState;
+import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.WaitReason;
@@ -14,6 +15,7 @@ import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -174,6 +176,44 @@ class AdmissionTest {
 
         assertEquals(3, cluster.served());
         assertEquals(new AdmissionState(false, true), leader.admission);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 7})
+    void aMajorityOfAnEarlierReleaseGetsALeaderThatAdmitsIt(int size) {
+        cluster = new Cluster(size, voters(size), ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5));
+        cluster.protectsData();
+        // The highest ids win the elections.
+        for (Cluster.Server server : cluster.servers.values()) {
+            server.knowsSecret();
+            server.proves = server.id > size / 2 + 1;
+            server.start();
+        }
+
+        cluster.run(INIT_LIMIT_MILLIS);
+
+        assertTrue(commits());
+        assertEquals(size, cluster.served());
+        assertFalse(cluster.leader().proves);
+        assertTrue(server(size).node.verifiesMembers());
+    }
+
+    @Test
+    void claimsOfAnEarlierReleaseDoNotDeposeALeaderWithAQuorum() {
+        startThreeOf(3);
+        int elections = leader.elections.size();
+
+        for (long id = 1; id <= 3; id++) {
+            long link = Integer.MAX_VALUE - id;
+            leader.node.learnerLinkUp(link);
+            leader.node.received(
+                    link, new QuorumMessage.FollowerInfo(0, new LearnerInfo(id, LearnerInfo.PROTOCOL_VERSION, 0)));
+        }
+        cluster.run(2 * Cluster.TICK_MILLIS);
+
+        assertEquals(Set.of(1L, 2L, 3L), leader.node.outsiders().keySet());
+        assertTrue(commits());
+        assertEquals(elections, leader.elections.size());
     }
 
     @Test

@@ -58,9 +58,9 @@ public final class RetryPolicy {
         return clock.nowMillis() < earliestElectionMillis;
     }
 
-    /** Lets the other voters elect a leader without this server, which has paused and may do so again. */
-    public void yieldElection() {
-        yieldEndMillis = clock.nowMillis() + settings.timing().heartbeat() / 2;
+    /** Lets the other voters elect a leader without this server. */
+    public void yieldElection(long durationMillis) {
+        yieldEndMillis = clock.nowMillis() + durationMillis;
         earliestElectionMillis = yieldEndMillis;
     }
 
