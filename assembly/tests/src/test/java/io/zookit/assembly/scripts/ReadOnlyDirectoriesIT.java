@@ -11,9 +11,11 @@ import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
@@ -58,5 +60,28 @@ class ReadOnlyDirectoriesIT {
         ToolRun.of(directory, Map.of(), unprivileged("zkTool.sh", "dump", file)).expect(0, "/kept");
         ToolRun.of(directory, Map.of(), unprivileged("zkTool.sh", "convert", file, "mapdb:copy"))
                 .expect(0, "5 znodes");
+    }
+
+    /** A restore by another user leaves such a folder. Only the record of the owner then shows which storage the server has. */
+    @Test
+    void aServerDoesNotStartEmptyBesideDataThatItCannotList() throws Exception {
+        String file = ZooCfg.write(directory, Ports.free()).toString();
+        Path folder = Files.createDirectories(directory.resolve("data/version-2"));
+        Files.createFile(folder.resolve("log.0000000000000001"));
+        Files.writeString(folder.resolveSibling("storage-owner"), "exclusive=mapdb\nowner=mapdb\n");
+        String cause = folder + ". Change its owner or mode.";
+
+        Files.setPosixFilePermissions(folder, Set.of());
+        try {
+            ToolRun.of(directory, Map.of(), unprivileged("zkTool.sh", "check-config", file))
+                    .expect(2, cause);
+            ToolRun.of(directory, Map.of(), unprivileged("zkTool.sh", "verify", file))
+                    .expect(3, cause);
+            ToolRun.of(directory, Map.of(), unprivileged("zkServer.sh", "start-foreground", file))
+                    .expect(3, cause);
+        } finally {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        }
+        assertTrue(Files.notExists(folder.resolveSibling("mapdb-1")));
     }
 }

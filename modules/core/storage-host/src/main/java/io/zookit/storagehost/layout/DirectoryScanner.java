@@ -7,6 +7,7 @@ import io.zookit.storagehost.StorageAdapters;
 import io.zookit.storagehost.StorageSelection;
 import io.zookit.storagehost.StoredExtent;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,9 +95,23 @@ public record DirectoryScanner(Config config) {
     }
 
     public DirectoryFacts.Placement placement() throws IOException {
+        requireVisibleLayout();
         Optional<ReplacementJournal> journal = journal();
         return new DirectoryFacts.Placement(
                 journal, journal.isPresent() ? Optional.empty() : MisplacedData.find(config));
+    }
+
+    /** If it cannot list the {@code version-2} that may have its data, {@code mapdb} would start empty beside that folder. */
+    private void requireVisibleLayout() throws AccessDeniedException {
+        List<Path> roots = Directories.of(config);
+        if (StorageSelection.name(config).equals(StoredData.MAPDB) && !MapdbLayout.BESIDE.existsIn(roots)) {
+            for (Path root : roots) {
+                Path folder = StoredData.apacheFolder(root);
+                if (Files.isDirectory(folder) && !Files.isReadable(folder)) {
+                    throw new AccessDeniedException(folder.toString());
+                }
+            }
+        }
     }
 
     /** Adds to a scan what only the selected storage needs. */
