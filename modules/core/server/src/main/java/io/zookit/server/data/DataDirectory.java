@@ -168,23 +168,23 @@ public final class DataDirectory {
         } catch (IOException unreadable) {
             throw refusal.apply(unsearchable(unreadable));
         }
-        if (directory.database().isPresent()) {
-            Decision.ofRemote(storage(), found, VolumeCheck.problem(config, found))
-                    .ifPresent(cause -> {
-                        throw refusal.apply(new DirectoryMessages(directory).describe(cause));
-                    });
-            return List.of();
-        }
         DirectoryFacts facts = read(() -> scanner.inspect(found));
-        Optional<Refusal> missingWrites = read(
-                () -> scanner.missingWrites(facts, old -> directory.with(old).extent()));
+        Optional<Refusal> volumeProblem = VolumeCheck.problem(config, found);
         DirectoryMessages messages = new DirectoryMessages(directory);
         Function<Refusal, RuntimeException> failure = cause -> switch (cause) {
             case Refusal.InterruptedCommand _ -> new StorageException(messages.describe(cause), null);
             case Refusal.WrongDirectory _, Refusal.TwoLayouts _ -> refusal.apply(messages.describe(cause) + ".");
             default -> refusal.apply(messages.describe(cause));
         };
-        return switch (Decision.of(facts, VolumeCheck.problem(config, found), missingWrites)) {
+        if (directory.database().isPresent()) {
+            Decision.ofRemote(facts, volumeProblem).ifPresent(cause -> {
+                throw failure.apply(cause);
+            });
+            return List.of();
+        }
+        Optional<Refusal> missingWrites = read(
+                () -> scanner.missingWrites(facts, old -> directory.with(old).extent()));
+        return switch (Decision.of(facts, volumeProblem, missingWrites)) {
             case Decision.Start(var content) ->
                 content == Decision.Content.LOST_LOG ? List.of() : messages.warnings(facts);
             case Decision.ContinueRepair _ -> List.of();
@@ -214,11 +214,14 @@ public final class DataDirectory {
         return read(scanner::journal);
     }
 
-    /** Fails if a tool has been interrupted while it replaced the data. */
+    /** Fails if a tool has been interrupted while it replaced the local files, whichever storage is selected. */
     public void requireNoPendingCommand() {
-        replacement().pendingCommand().map(Refusal.InterruptedCommand::new).ifPresent(cause -> {
-            throw new StorageException(new DirectoryMessages(this).describe(cause), null);
-        });
+        new DirectoryReplacement(this, false)
+                .pendingCommand()
+                .map(Refusal.InterruptedCommand::new)
+                .ifPresent(cause -> {
+                    throw new StorageException(new DirectoryMessages(this).describe(cause), null);
+                });
     }
 
     /** Describes the finding of {@link LostLog#ofApache}. */

@@ -52,13 +52,19 @@ public sealed interface Decision {
                 .orElse(isAlone ? new Start(content) : new Compare());
     }
 
-    /** Returns why a server on a database must not start. Empty directories never are a reason. */
-    static Optional<Refusal> ofRemote(String storage, DirectoryInventory found, Optional<Refusal> volumeProblem) {
+    /**
+     * Returns why a server on a database must not start. Empty directories never are a reason. An interrupted conversion to local files is one,
+     * because its copy would lack the later writes.
+     */
+    static Optional<Refusal> ofRemote(DirectoryFacts facts, Optional<Refusal> volumeProblem) {
+        if (ofPlacement(facts.placement()).orElse(null) instanceof Refuse(var cause)) {
+            return Optional.of(cause);
+        }
         return volumeProblem
                 .filter(problem -> !(problem instanceof Refusal.NotMounted empty && empty.exists()))
-                .or(() -> found.othersWithData(storage).stream()
+                .or(() -> facts.found().othersWithData(facts.selected().storage()).stream()
                         .findFirst()
-                        .map(found::copyOf)
+                        .map(facts.found()::copyOf)
                         .map(Refusal.LocalData::new));
     }
 

@@ -121,6 +121,24 @@ class DecisionTest {
         assertEquals(ifLogIsLost, nameOf(Decision.of(facts, Optional.empty(), lostLog)));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            myid                                     |
+            data.until-1/v/log.1 v/snapshot.-2       |
+            v/log.1                                  | LocalData
+            swap-journal unfinished.rebuild/v/log.#  | InterruptedCommand
+            """)
+    void aServerOnADatabaseRefusesLocalDataAndAnInterruptedConversion(String content, @Nullable String cause)
+            throws IOException {
+        DataDirectory found = directoryWith(content, "database");
+        DirectoryFacts facts = new DirectoryScanner(found.config()).inspect(found.scan());
+
+        assertEquals(
+                Optional.ofNullable(cause),
+                Decision.ofRemote(facts, Optional.of(new Refusal.NotMounted(directory, true)))
+                        .map(refusal -> refusal.getClass().getSimpleName()));
+    }
+
     @Test
     void aStorageThatCannotBeOpenedIsComparedByItsFileNames() throws IOException {
         Config config = directoryWith("v/snapshot.6", "memory").config();
