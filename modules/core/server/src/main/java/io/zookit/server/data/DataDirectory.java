@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>{@link #resolved} selects the storage of the existing data.
- *   <li>{@link #check} scans the directories, and carries out the {@link Decision}. A tool needs only its first rules, in {@link #disorder}.
+ *   <li>{@link #check} scans the directories, and carries out the {@link Decision}. A tool may choose among several storages, so it
+ *       needs only {@link #disorder}.
  *   <li>{@link #open} opens the data.
  *   <li>{@link #replacement} replaces it.
  * </ol>
@@ -196,11 +197,7 @@ public final class DataDirectory {
     /** Returns the cause and the remedy if the files are partly moved, so that no tool may use them. Fails if a command is pending. */
     public Optional<String> disorder() {
         requireNoPendingCommand();
-        return switch (Decision.ofPlacement(read(scanner::placement)).orElse(null)) {
-            case Decision.ContinueRepair(var name) -> Optional.of(DirectoryMessages.interruptedRepair(name));
-            case Decision.Refuse(var cause) -> Optional.of(new DirectoryMessages(this).describe(cause));
-            case null, default -> Optional.empty();
-        };
+        return interruptedRepair().or(() -> read(scanner::disorder).map(new DirectoryMessages(this)::describe));
     }
 
     /** Describes a repair that has moved some or all of the files, and has not started the new storage yet. */
@@ -216,12 +213,10 @@ public final class DataDirectory {
 
     /** Fails if a tool has been interrupted while it replaced the local files, whichever storage is selected. */
     public void requireNoPendingCommand() {
-        new DirectoryReplacement(this, false)
-                .pendingCommand()
-                .map(Refusal.InterruptedCommand::new)
-                .ifPresent(cause -> {
-                    throw new StorageException(new DirectoryMessages(this).describe(cause), null);
-                });
+        new DirectoryReplacement(this, false).pendingCommand().ifPresent(command -> {
+            throw new StorageException(
+                    new DirectoryMessages(this).describe(new Refusal.InterruptedCommand(command)), null);
+        });
     }
 
     /** Describes the finding of {@link LostLog#ofApache}. */

@@ -24,7 +24,7 @@ public sealed interface Decision {
     record Start(Content content) implements Decision {}
 
     /** A repair has moved files to a subdirectory. The server continues it. */
-    record ContinueRepair(String setAsideName) implements Decision {}
+    record ContinueRepair() implements Decision {}
 
     /** Only the zxids can show whether the selected storage is current, as after a conversion by release 1.1.0 or earlier. */
     record Compare() implements Decision {}
@@ -39,16 +39,17 @@ public sealed interface Decision {
      * @param missingWrites see {@link DirectoryScanner#missingWrites}
      */
     static Decision of(DirectoryFacts facts, Optional<Refusal> volumeProblem, Optional<Refusal> missingWrites) {
-        Optional<Decision> unusable = volumeProblem.map(Refuse::new);
+        Optional<Refusal> unusable = facts.disorder().or(() -> volumeProblem);
+        if (unusable.isEmpty() && facts.isRepairing()) {
+            return new ContinueRepair();
+        }
         StoredCopy selected = facts.selected();
         boolean isAlone = facts.found().others(selected.storage()).isEmpty() && !selected.isConverted();
         Content content = facts.isLogLost() ? Content.LOST_LOG : selected.hasData() ? Content.DATA : Content.NONE;
-        return ofPlacement(facts.placement())
-                .map(moved -> moved instanceof ContinueRepair ? unusable.orElse(moved) : moved)
-                .or(() -> unusable)
-                .or(() -> markerWithoutData(facts).map(Refuse::new))
-                .or(() -> (isAlone ? placeholder(selected) : conflict(facts)).map(Refuse::new))
-                .or(() -> missingWrites.map(Refuse::new))
+        return unusable.or(() -> markerWithoutData(facts))
+                .or(() -> isAlone ? placeholder(selected) : conflict(facts))
+                .or(() -> missingWrites)
+                .<Decision>map(Refuse::new)
                 .orElse(isAlone ? new Start(content) : new Compare());
     }
 
@@ -57,25 +58,13 @@ public sealed interface Decision {
      * because its copy would lack the later writes.
      */
     static Optional<Refusal> ofRemote(DirectoryFacts facts, Optional<Refusal> volumeProblem) {
-        if (ofPlacement(facts.placement()).orElse(null) instanceof Refuse(var cause)) {
-            return Optional.of(cause);
-        }
-        return volumeProblem
-                .filter(problem -> !(problem instanceof Refusal.NotMounted empty && empty.exists()))
+        return facts.disorder()
+                .or(() -> volumeProblem.filter(
+                        problem -> !(problem instanceof Refusal.NotMounted empty && empty.exists())))
                 .or(() -> facts.found().othersWithData(facts.selected().storage()).stream()
                         .findFirst()
                         .map(facts.found()::copyOf)
                         .map(Refusal.LocalData::new));
-    }
-
-    /** Applies the first rules, for files that are partly moved. The other rules do not bind a tool, which may choose among several storages. */
-    static Optional<Decision> ofPlacement(DirectoryFacts.Placement placement) {
-        return placement
-                .journal()
-                .<Decision>map(journal -> journal.isRepair()
-                        ? new ContinueRepair(journal.setAsideName())
-                        : new Refuse(new Refusal.InterruptedCommand(journal.command())))
-                .or(() -> placement.misplacement().map(Refuse::new));
     }
 
     private static Optional<Refusal> markerWithoutData(DirectoryFacts facts) {

@@ -112,7 +112,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
             if (!folders.areComplete()) {
                 return Optional.of("a directory of its storage engine has disappeared, which requires a restart");
             }
-            if (aside.ownPaths().isEmpty()
+            if (directory.paths().isEmpty()
                     && !StorageOwnership.isStandard(StorageSelection.name(config))
                     && directory.journal().isEmpty()) {
                 return Optional.of("the storage plugin has no files of its own in the data directories");
@@ -131,7 +131,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
      */
     private Optional<String> lackOfSpace() throws IOException {
         FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
-        long copy = FolderMoves.copyBytes(aside.ownPaths());
+        long copy = FolderMoves.copyBytes(directory.paths());
         long logFileBytes = IntegritySettings.logFileBytes(config);
         // A storage preallocates a log file only if twice its size is free.
         long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFileBytes ? 0 : logFileBytes;

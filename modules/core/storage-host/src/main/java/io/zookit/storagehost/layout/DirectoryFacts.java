@@ -7,6 +7,8 @@ import java.util.Optional;
 /**
  * What a server's directories show about the selected storage.
  *
+ * @param disorder see {@link DirectoryScanner#disorder}. If it is present, the later facts are not examined
+ * @param isRepairing whether a repair has been interrupted. The later facts are not examined then either
  * @param apacheCopies ZooKeeper's files that a conversion has set aside, oldest first
  * @param isGuardEmpty whether only the name of the guard exists, as after a job has archived {@code log.*} without recursion
  * @param isLogLost see {@link LostLog#isLost}
@@ -14,18 +16,11 @@ import java.util.Optional;
 public record DirectoryFacts(
         StoredCopy selected,
         DirectoryInventory found,
-        Placement placement,
+        Optional<Refusal> disorder,
+        boolean isRepairing,
         List<Path> apacheCopies,
         boolean isGuardEmpty,
         boolean isLogLost) {
-    /**
-     * Whether the files are partly moved.
-     *
-     * @param journal that of an interrupted replacement, beside which all other facts mean nothing
-     * @param misplacement the files that are not where their storage looks for them
-     */
-    public record Placement(Optional<ReplacementJournal> journal, Optional<Refusal> misplacement) {}
-
     /** Returns the storage whose data an empty server would hide. */
     public Optional<StoredCopy> hiddenCopy() {
         return found.othersWithData(selected.storage()).stream()

@@ -94,11 +94,14 @@ public record DirectoryScanner(Config config) {
         return isVoid ? Optional.empty() : journal;
     }
 
-    public DirectoryFacts.Placement placement() throws IOException {
+    /** Returns why neither a server nor a tool may use files that are partly moved. A repair is no reason, because the server continues it. */
+    public Optional<Refusal> disorder() throws IOException {
         requireVisibleLayout();
         Optional<ReplacementJournal> journal = journal();
-        return new DirectoryFacts.Placement(
-                journal, journal.isPresent() ? Optional.empty() : MisplacedData.find(config));
+        return journal.isEmpty()
+                ? MisplacedData.find(config)
+                : journal.filter(begun -> !begun.isRepair())
+                        .map(begun -> new Refusal.InterruptedCommand(begun.command()));
     }
 
     /** If it cannot list the {@code version-2} that may have its data, {@code mapdb} would start empty beside that folder. */
@@ -117,9 +120,9 @@ public record DirectoryScanner(Config config) {
     /** Adds to a scan what only the selected storage needs. */
     public DirectoryFacts inspect(DirectoryInventory found) throws IOException {
         StoredCopy selected = found.copyOf(StorageSelection.name(config));
-        DirectoryFacts.Placement placement = placement();
-        if (placement.journal().isPresent()) {
-            return new DirectoryFacts(selected, found, placement, List.of(), false, false);
+        Optional<Refusal> disorder = disorder();
+        if (disorder.isPresent() || journal().isPresent()) {
+            return new DirectoryFacts(selected, found, disorder, disorder.isEmpty(), List.of(), false, false);
         }
         Path marker = found.marker().orElse(null);
         List<Path> apacheCopies = selected.storage().equals(StoredData.FILES) && marker == null
@@ -129,7 +132,7 @@ public record DirectoryScanner(Config config) {
                 && Files.isDirectory(marker)
                 && Directories.list(marker).isEmpty();
         boolean isLogLost = !selected.any(FolderContent::hasLog) && new LostLog(config).isLost();
-        return new DirectoryFacts(selected, found, placement, apacheCopies, isGuardEmpty, isLogLost);
+        return new DirectoryFacts(selected, found, disorder, false, apacheCopies, isGuardEmpty, isLogLost);
     }
 
     /**
@@ -140,7 +143,8 @@ public record DirectoryScanner(Config config) {
     public Optional<Refusal> missingWrites(DirectoryFacts facts, Function<Config, StoredExtent> extents)
             throws IOException {
         StoredCopy selected = facts.selected();
-        boolean mayLackLog = facts.placement().journal().isEmpty()
+        boolean mayLackLog = facts.disorder().isEmpty()
+                && !facts.isRepairing()
                 && selected.storage().equals(StoredData.FILES)
                 && !selected.any(FolderContent::hasLog);
         Optional<Path> snapshots = mayLackLog ? new LostLog(config).ofApache() : Optional.empty();

@@ -54,8 +54,7 @@ record MisplacedData(String storage, boolean isEncoded) {
     private static Optional<Refusal> wrongDirectory(Config config) throws IOException {
         List<String> format = StorageSelection.format(config);
         MisplacedData search = new MisplacedData(StorageSelection.name(config), format.size() > 1);
-        boolean hasKnownNames = List.of(StoredData.MAPDB, StoredData.FILES).contains(format.get(0));
-        if (!hasKnownNames || search.hasDataInPlace(config)) {
+        if (!StoredData.STANDARD.contains(format.getFirst()) || search.hasDataInPlace(config)) {
             return Optional.empty();
         }
         SequencedMap<Path, Path> moves = new LinkedHashMap<>();

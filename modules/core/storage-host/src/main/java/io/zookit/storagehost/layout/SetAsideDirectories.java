@@ -121,7 +121,7 @@ public record SetAsideDirectories(Config config) {
     }
 
     /** Returns the existing files and directories of the configured storage. */
-    public List<Path> ownPaths() throws IOException {
+    private List<Path> ownPaths() throws IOException {
         return StorageOwnership.read(config).paths(StorageSelection.name(config));
     }
 

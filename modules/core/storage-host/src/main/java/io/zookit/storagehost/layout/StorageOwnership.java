@@ -73,7 +73,7 @@ public final class StorageOwnership {
 
     /** Returns whether a storage is recognized without a record, or stores nothing. */
     public static boolean isStandard(String storage) {
-        return storage.equals("mapdb") || storage.equals("files") || isVolatile(storage);
+        return StoredData.STANDARD.contains(storage) || isVolatile(storage);
     }
 
     /** Returns whether a storage keeps nothing across a restart. */
@@ -162,7 +162,7 @@ public final class StorageOwnership {
     public String formatOf(String name, Storage storage) throws IOException {
         if (!isStandard(name) && storage.paths().isEmpty()) {
             String location = String.valueOf(storage.location());
-            for (String standard : List.of("mapdb", "files")) {
+            for (String standard : StoredData.STANDARD) {
                 for (Path path : MapdbLayout.foldersOf(standard, paths(standard))) {
                     if (location.contains(path.toString())
                             || location.contains(path.toRealPath().toString())) {

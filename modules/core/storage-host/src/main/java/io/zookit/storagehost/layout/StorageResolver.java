@@ -13,8 +13,6 @@ import java.util.Optional;
 
 /** Decides which storage a server's directories have if {@code plugin.storage} is not set. It opens and creates nothing. */
 public final class StorageResolver {
-    private static final List<String> STANDARD = List.of(StoredData.MAPDB, StoredData.FILES);
-
     private StorageResolver() {}
 
     /**
@@ -36,7 +34,8 @@ public final class StorageResolver {
 
     /** Returns the standard storages that have data which no conversion has outdated. */
     private static List<String> candidates(DirectoryInventory inventory) {
-        return inventory.storages(copy -> copy.hasData() && STANDARD.contains(copy.storage()) && !copy.isConverted());
+        return inventory.storages(
+                copy -> copy.hasData() && StoredData.STANDARD.contains(copy.storage()) && !copy.isConverted());
     }
 
     /** Selects a standard storage by the first evidence that exists: the only one with current data, the exclusive owner, a directory that has been used.
@@ -47,11 +46,11 @@ public final class StorageResolver {
             return candidates.get(0);
         }
         Optional<String> owner =
-                inventory.recordedOwner().filter(name -> inventory.isExclusive() && STANDARD.contains(name));
+                inventory.recordedOwner().filter(name -> inventory.isExclusive() && StoredData.STANDARD.contains(name));
         if (owner.isPresent() || !inventory.withData().isEmpty()) {
             return owner.orElse(StoredData.MAPDB);
         }
-        for (String storage : STANDARD) {
+        for (String storage : StoredData.STANDARD) {
             if (inventory.copyOf(storage).any(FolderContent::isUsed)) {
                 return storage;
             }

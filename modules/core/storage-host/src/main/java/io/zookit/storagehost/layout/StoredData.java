@@ -31,6 +31,9 @@ public final class StoredData {
     /** The only storage that needs no directory. */
     public static final String MEMORY = "memory";
 
+    /** The standard storages that have files, in the order of preference. */
+    static final List<String> STANDARD = List.of(MAPDB, FILES);
+
     /** The directories of the standard storages. */
     private static final Set<String> STANDARD_FOLDERS = Set.of(MapdbLayout.FOLDER, APACHE_FOLDER);
 
