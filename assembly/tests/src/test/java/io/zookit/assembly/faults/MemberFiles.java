@@ -39,7 +39,7 @@ public record MemberFiles(Path dataDir, String storage) {
     }
 
     private List<Path> matching(String regex) {
-        // A directory that the previous release has created keeps its layout.
+        // A directory that release 1.4.0 has created keeps its layout.
         Path inner = dataDir.resolve("version-2/mapdb-1");
         return Distribution.list(Files.isDirectory(inner) ? inner : inner.getParent()).stream()
                 .filter(file -> file.getFileName().toString().matches(regex)

@@ -27,6 +27,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sessions through a gateway during the outages and procedures that a single move cannot hide. */
 class GatewayOutagesIT {
@@ -74,9 +76,10 @@ class GatewayOutagesIT {
         }
     }
 
-    @Test
-    void oldAndNewGatewaysKeepTheirSessionsInARollingUpgrade() throws Exception {
-        Distribution previous = Release.previous().distribution();
+    @ParameterizedTest
+    @MethodSource("io.zookit.assembly.fixture.Release#supported")
+    void oldAndNewGatewaysKeepTheirSessionsInARollingUpgrade(Release release) throws Exception {
+        Distribution previous = release.distribution();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             ensemble.members().forEach(member -> member.runs(previous));
             ensemble.startAll();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the manual's steps for a return to the image of the previous release, which exits on a new directory of {@code mapdb}. */
+/** Follows the manual's steps for a return to the image of release 1.4.0, which exits on a new directory of {@code mapdb}. */
 @Timeout(600)
 class ChartDowngradeIT {
     @TempDir
@@ -34,13 +34,13 @@ class ChartDowngradeIT {
 
     @Test
     void eachPodCopiesTheDataToANewVolume() throws Exception {
-        Distribution previous = previousImage();
+        Distribution earlier = earlierImage();
         try (Hosts hosts = hosts(3)) {
             start(hosts, 3);
             pods.get(0).client("create", "/kept", "yes");
             // A StatefulSet begins with the highest ordinal.
             for (int place = 2; place >= 0; place--) {
-                replace(pods.get(place), previous);
+                replace(pods.get(place), earlier);
                 pods.get(place).awaitMode("Mode: follower", "Mode: leader");
                 assertTrue(pods.get(place).client("get", "/kept").contains("yes"));
             }
@@ -49,7 +49,7 @@ class ChartDowngradeIT {
 
     @Test
     void aSingleReplicaRestoresItsBackup() throws Exception {
-        Distribution previous = previousImage();
+        Distribution earlier = earlierImage();
         try (Hosts hosts = hosts(1)) {
             start(hosts, 1);
             Pod pod = pods.get(0);
@@ -63,7 +63,7 @@ class ChartDowngradeIT {
                     "127.0.0.1:2181",
                     backup.toString());
 
-            replace(pod, previous);
+            replace(pod, earlier);
             pod.awaitMode("Mode: standalone");
             try (Running restore = pod.restore(backup)) {
                 assertEquals(0, restore.exitCode(), restore::text);
@@ -104,13 +104,13 @@ class ChartDowngradeIT {
         pod.start();
     }
 
-    private Distribution previousImage() throws Exception {
-        Distribution image = Release.previous().distribution().copyTo(directory.resolve("previous"));
+    private Distribution earlierImage() throws Exception {
+        Distribution image = Release.oldestSupported().distribution().copyTo(directory.resolve("earlier"));
         List<String> extraction = List.of(
                 "sh",
                 "-c",
                 "git archive \"$0:deploy\" image | tar -x -C \"$1\"",
-                Release.previous().commit(),
+                Release.oldestSupported().commit(),
                 image.directory().toString());
         try (Running git = Running.start(Maven.source(), System.getenv(), extraction)) {
             assertEquals(0, git.exitCode(), git::text);

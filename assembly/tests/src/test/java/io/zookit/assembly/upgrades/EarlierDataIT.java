@@ -11,6 +11,7 @@ import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.ProductionSecurity;
+import io.zookit.assembly.fixture.Release;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,14 +35,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Opens the data of standalone servers of earlier releases, and their backups and exports. Each server was killed, leaving snapshots and a later
  * log. All archives hold the same znodes. A name ends with the commit of the release, unless the first release has written the archive.
+ * {@code -Dzookit.recordRelease=true} creates the missing archives of the previous release.
  */
 class EarlierDataIT {
-    private static final int ZNODES = 30;
-    private static final int DELETED = 7;
-    private static final String TTL = "extendedTypesEnabled=true";
+    static final int ZNODES = 30;
+    static final int DELETED = 7;
+    static final String TTL = "extendedTypesEnabled=true";
+    static final String KEY = "A".repeat(43) + "=";
 
     @TempDir
     Path directory = Path.of("");
+
+    @BeforeAll
+    static void recordThePreviousRelease(@TempDir Path work) throws Exception {
+        if (Boolean.getBoolean("zookit.recordRelease")) {
+            new EarlierDataRecorder(Release.previous(), work).recordMissingArchives();
+        }
+    }
 
     /** The {@code converted} directory still holds its source, because {@code convert} of 1.1.0 left it there. */
     @ParameterizedTest
@@ -50,8 +61,10 @@ class EarlierDataIT {
         "converted-497b76f, mapdb",
         "encrypted-7470459, encrypted+mapdb",
         "encrypted-78449f0, encrypted+mapdb",
+        "encrypted-d76f43f, encrypted+mapdb",
         "journal-497b76f, journal",
-        "journal-78449f0, journal"
+        "journal-78449f0, journal",
+        "journal-d76f43f, journal"
     })
     void dataIsServedCompletelyAndRemainsWritable(String archive, String storage) throws Exception {
         DataArchive.unpack(Path.of("src/test/data/storage-" + archive + ".zip"), directory.resolve("data"));
@@ -68,8 +81,7 @@ class EarlierDataIT {
             kit = kit.copyTo(directory.resolve("kit"));
             Distribution.copy(
                     Maven.optionalPlugin("storage-encrypted"), kit.plugins().resolve("storage-encrypted"));
-            lines.add(
-                    "storage.encrypted.keyFile=" + Files.writeString(directory.resolve("keys"), "A".repeat(43) + "="));
+            lines.add("storage.encrypted.keyFile=" + Files.writeString(directory.resolve("keys"), KEY));
         }
         try (Member server = Member.standalone(kit, directory, lines.toArray(String[]::new))) {
             try (Client client = Client.connect(server)) {
@@ -87,7 +99,7 @@ class EarlierDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"497b76f", "78449f0"})
+    @ValueSource(strings = {"497b76f", "78449f0", "d76f43f"})
     void backupsAndExportsAreRestored(String release) throws Exception {
         DataArchive.unpack(Path.of("src/test/data/copies-" + release + ".zip"), directory);
         Map<String, String> superuser = Map.of("ZK_AUTH", "digest:super:test");

@@ -19,10 +19,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The previous release opens the directories of a healthy and of a repaired member. */
+/** Each supported release opens the directories of a healthy and of a repaired member. */
 class RepairedDataIT {
     @TempDir
     Path directory;
@@ -30,9 +31,10 @@ class RepairedDataIT {
     private final int metricsPort = Ports.free();
 
     /** Two voters need each other for a quorum, so both must also be able to vote. */
-    @Test
-    void directoriesSurviveADowngradeAndAnUpgrade() throws Exception {
-        Distribution release = Release.previous().distribution();
+    @ParameterizedTest
+    @MethodSource("io.zookit.assembly.fixture.Release#supported")
+    void directoriesSurviveADowngradeAndAnUpgrade(Release release) throws Exception {
+        Distribution earlier = release.distribution();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)) {
             Member repaired = ensemble.member(1);
             Member healthy = ensemble.member(2);
@@ -61,22 +63,23 @@ class RepairedDataIT {
             DamageReports reports = new DamageReports();
             assertTrue(reports.explain(repaired) > 0, repaired::text);
 
-            writeAndRestart(ensemble, "/repaired", release);
+            writeAndRestart(ensemble, "/repaired", earlier, release == Release.oldestSupported());
             for (Member member : ensemble.members()) {
-                member.process().awaitLine("commit " + Release.previous().commit());
+                member.process().awaitLine("commit " + release.commit());
             }
-            writeAndRestart(ensemble, "/downgraded", Distribution.built());
+            writeAndRestart(ensemble, "/downgraded", Distribution.built(), false);
             ensemble.members().forEach(reports::assertNoneUnexplained);
             assertEquals(1, repaired.setAside().size());
         }
     }
 
-    private static void writeAndRestart(Ensemble ensemble, String root, Distribution target) throws Exception {
+    private static void writeAndRestart(Ensemble ensemble, String root, Distribution target, boolean needsEarlierLayout)
+            throws Exception {
         Map<String, String> tree = ensemble.filled(root, 20).assertConsistent("With " + root);
         stop(ensemble);
         for (Member member : ensemble.members()) {
             member.runs(target);
-            if (Files.exists(member.data().resolve("version-2/value.layout"))) {
+            if (needsEarlierLayout && Files.exists(member.data().resolve("version-2/value.layout"))) {
                 moveToTheEarlierLayout(member);
             }
             member.startAgain();
@@ -87,7 +90,7 @@ class RepairedDataIT {
         }
     }
 
-    /** The previous release refuses a new directory of {@code mapdb} until the step of the manual has been run. */
+    /** Release 1.4.0 refuses a new directory of {@code mapdb} until the step of the manual has been run. */
     private static void moveToTheEarlierLayout(Member member) throws Exception {
         List<Path> before = Distribution.list(member.data().resolve("version-2"));
         member.startAgain();

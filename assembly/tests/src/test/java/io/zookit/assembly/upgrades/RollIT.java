@@ -21,11 +21,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs {@code zkTool.sh roll} on a secure ensemble of the previous release, while clients write. */
+/** Runs {@code zkTool.sh roll} on a secure ensemble of each supported release, while clients write. */
 @Timeout(600)
 class RollIT {
     private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(4);
@@ -36,10 +37,10 @@ class RollIT {
     @TempDir
     Path directory = Path.of("");
 
-    @Test
-    void anUpgradeAndAPluginRolloutLoseNoSessionOrWrite() throws Exception {
-        try (SecureEnsemble ensemble =
-                new SecureEnsemble(directory, Release.previous().distribution())) {
+    @ParameterizedTest
+    @MethodSource("io.zookit.assembly.fixture.Release#supported")
+    void anUpgradeAndAPluginRolloutLoseNoSessionOrWrite(Release release) throws Exception {
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory, release.distribution())) {
             Distribution.built().copyTo(directory.resolve("new"));
             PluginCompiler.build(
                     directory,
@@ -55,11 +56,10 @@ class RollIT {
             try (Writer first = new Writer(ensemble, "/first");
                     Writer second = new Writer(ensemble, "/second")) {
                 assertFailuresUndoTheDrain(ensemble);
+                assertHealthyOn(release.distribution(), ensemble);
 
                 roll(ensemble, RESTART);
-                String status =
-                        ensemble.shell(TOOL + "status --timeout 20").expect(0).text();
-                assertFalse(status.contains("zookit-1."), status);
+                assertHealthyOn(Distribution.built(), ensemble);
 
                 ensemble.shell(TOOL + "plugin install auth-token").expect(0);
                 for (int id : SecureEnsemble.IDS) {
@@ -95,7 +95,10 @@ class RollIT {
             ProcessHandle.of(tool.pid()).orElseThrow().destroy();
             new ToolRun(tool.exitCode(), tool.text()).expect(143, "interrupted", "accepts clients again");
         }
-        ensemble.shell(TOOL + "status --timeout 20").expect(0, "zookit-1.");
+    }
+
+    private static void assertHealthyOn(Distribution distribution, SecureEnsemble ensemble) throws Exception {
+        StatusVersions.assertAre(ensemble.shell(TOOL + "status --timeout 20").expect(0), distribution);
     }
 
     /** Passes only the address of one member, which is down during its own step. */
