@@ -134,7 +134,7 @@ class PackageIT {
                     cd ~
                     zkSetup.sh ensemble zk1
                     cd ensemble/server-1
-                    """ + manual("secure-setup", "useradd") + """
+                    """ + manual("docs/operate/secure-setup.md", "useradd") + """
                     unit_has FragmentPath '(/usr)?/lib/.*'
                     cd ~
                     zkSetup.sh protect

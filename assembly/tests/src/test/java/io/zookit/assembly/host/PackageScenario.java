@@ -21,7 +21,7 @@ import org.junit.jupiter.api.function.Executable;
  * and fails with its first failed command. Because a guest is slow, the later steps still run, and {@link #close} reports all failures.
  */
 final class PackageScenario implements AutoCloseable {
-    static final String MIGRATION = "migrating-from-apache";
+    static final String MIGRATION = "docs/operate/migrating-from-apache.md";
 
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
@@ -44,9 +44,9 @@ final class PackageScenario implements AutoCloseable {
                 """);
     }
 
-    /** Returns the first block of commands in a page of {@code docs/operate} that contains a text. */
+    /** Returns the first block of commands in a page that contains a text. */
     static String manual(String page, String text) throws IOException {
-        return BLOCK.matcher(Files.readString(Maven.source().resolve("docs/operate/" + page + ".md")))
+        return BLOCK.matcher(Files.readString(Maven.source().resolve(page)))
                 .results()
                 .map(block -> block.group(1))
                 .filter(block -> block.contains(text))

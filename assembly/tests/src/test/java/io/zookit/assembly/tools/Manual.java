@@ -21,13 +21,13 @@ final class Manual {
     private static final Pattern PART =
             Pattern.compile("^#+ (.*?)$|^```sh\n(.*?)^```", Pattern.MULTILINE | Pattern.DOTALL);
 
-    private final Path docs = Distribution.built().directory().resolve("docs");
+    private final Path home = Distribution.built().directory();
 
     /** The command blocks of the runbook that have not been run yet, by section. */
     private final Map<String, Deque<String>> blocks = new LinkedHashMap<>();
 
     Manual() throws IOException {
-        Matcher part = PART.matcher(Files.readString(docs.resolve("runbook.md")));
+        Matcher part = PART.matcher(Files.readString(home.resolve("docs/runbook.md")));
         Deque<String> section = new ArrayDeque<>();
         while (part.find()) {
             if (part.group(1) == null) {
@@ -52,11 +52,11 @@ final class Manual {
     }
 
     /**
-     * Returns the first {@code zkTool.sh} command in a page below {@code docs} that contains a text. The variables of
+     * Returns the first {@code zkTool.sh} command in a page that contains a text. The variables of
      * {@link SecureEnsemble} replace the example's hosts and paths, and {@code LINE} replaces a server line.
      */
     String command(String page, String text) throws IOException {
-        return localize(Files.readAllLines(docs.resolve(page + ".md")).stream()
+        return localize(Files.readAllLines(home.resolve(page)).stream()
                 .filter(line -> line.matches(" {4,}(\\$ )?(bin/)?zkTool.sh .*") && line.contains(text))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no command with " + text)));

@@ -75,8 +75,8 @@ class RunbookIT {
 
     @Test
     void theRoutineProceduresWorkAsShown() throws Exception {
-        Transcript membership = transcript("membership");
-        Transcript backup = transcript("backup");
+        Transcript membership = transcript("docs/operate/membership.md");
+        Transcript backup = transcript("docs/operate/backup.md");
         maintenance(membership);
         backup(backup);
         migrationAndUpgrade();
@@ -188,7 +188,7 @@ class RunbookIT {
     }
 
     private Transcript transcript(String page) throws Exception {
-        return new Transcript("docs/operate/" + page + ".md", command -> ensemble.shell(Manual.localize(command)));
+        return new Transcript(page, command -> ensemble.shell(Manual.localize(command)));
     }
 
     private void maintenance(Transcript page) throws Exception {
@@ -237,15 +237,15 @@ class RunbookIT {
 
             page.run("--overwrite", 0);
             assertNotNull(client.zk().exists("/app/0", false));
-            run(manual.command("operate/backup", "for inspection"), 1);
+            run(manual.command("docs/operate/backup.md", "for inspection"), 1);
             assertNotNull(client.zk().exists("/old/app/0", false));
             // Replaces ssh with a function that runs the command locally.
             String ssh = "ssh() { shift; sh -c \"$*\"; }; set -o pipefail; ";
-            run(ssh + manual.command("operate/backup", "| ssh"), 1);
+            run(ssh + manual.command("docs/operate/backup.md", "| ssh"), 1);
             client.zk().delete("/app/0", -1);
             client.zk().delete("/app/1", -1);
             client.zk().delete("/app", -1);
-            run(manual.command("operate/backup", "one subtree"), 1);
+            run(manual.command("docs/operate/backup.md", "one subtree"), 1);
             assertNotNull(client.zk().exists("/app/0", false));
         }
     }
@@ -256,10 +256,10 @@ class RunbookIT {
                 .expect(1, "Apache ZooKeeper cannot read the storage")
                 .text();
         assertFalse(plan.contains("does not let clients read"), plan);
-        run(manual.command("reference/upgrade-steps", "check-config"), 2);
+        run(manual.command("docs/reference/upgrade-steps.md", "check-config"), 2);
         run("zkServer.sh stop $CONFIG", 2);
-        run(manual.command("operate/migrating-from-apache", "--set-aside mapdb:"), 2);
-        run(manual.command("operate/migrating-from-apache", "convert files:"), 2);
+        run(manual.command("docs/operate/migrating-from-apache.md", "--set-aside mapdb:"), 2);
+        run(manual.command("docs/operate/migrating-from-apache.md", "convert files:"), 2);
         run("zkServer.sh start $CONFIG", 2);
         awaitStatus(0, "HEALTHY");
     }
@@ -302,10 +302,10 @@ class RunbookIT {
         for (int id : List.of(2, 3)) {
             ensemble.set("LINE", ensemble.serverLine(id));
             run("zkServer.sh start $CONFIG", id);
-            run(manual.command("operate/membership", "member add"), id);
+            run(manual.command("docs/operate/membership.md", "member add"), id);
         }
         awaitStatus(0, "3 of 3 voters are serving");
-        run(manual.command("operate/membership", "member remove"), 1).expect(0, "Removed server 1");
+        run(manual.command("docs/operate/membership.md", "member remove"), 1).expect(0, "Removed server 1");
     }
 
     private void majorityLostWithoutReconfiguration() throws Exception {
