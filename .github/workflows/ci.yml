@@ -5,6 +5,10 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+    inputs:
+      release:
+        description: Run the steps of the release check
+        type: boolean
 
 permissions:
   contents: read
@@ -15,6 +19,7 @@ concurrency:
 
 jobs:
   # A pull request runs the pre-merge tier, which has no part name. A push to main and a manual run add each part of the full tier.
+  # The parts of a release check are its steps.
   plan:
     runs-on: ubuntu-26.04
     outputs:
@@ -25,16 +30,20 @@ jobs:
         shell: bash
         run: |
           parts='[""]'
-          if [ "$GITHUB_EVENT_NAME" != pull_request ]; then
+          if [ "$RELEASE" = true ]; then
+            parts="$(.ci/release --list | cut -d' ' -f1 | jq --raw-input --null-input --compact-output '[inputs]')"
+          elif [ "$GITHUB_EVENT_NAME" != pull_request ]; then
             parts="$(.ci/full --list | jq --raw-input --null-input --compact-output '["", inputs]')"
           fi
           echo "parts=$parts" >> "$GITHUB_OUTPUT"
+        env:
+          RELEASE: ${{ inputs.release }}
 
   test:
     name: ${{ matrix.part || 'premerge' }}
     needs: plan
     runs-on: ubuntu-26.04
-    timeout-minutes: 60
+    timeout-minutes: ${{ inputs.release && 120 || 60 }}
     strategy:
       fail-fast: false
       matrix:
@@ -51,6 +60,7 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl git gnupg procps zstd
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          git config --global --add safe.directory "$GITHUB_WORKSPACE/.git"
           # The job has a HOME of its own, but Java takes the home directory from the user database.
           mkdir -p ~/.m2 && ln -s ~/.m2 ~root/.m2
           cd "$RUNNER_TEMP"
@@ -85,7 +95,9 @@ jobs:
             ~/.m2/repository
             ~/.cache/zookit-ci
             ~/.npm
-      - run: .ci/run ${{ matrix.part }}
+      - run: .ci/${{ inputs.release && 'release' || 'run' }} ${{ matrix.part }}
+        env:
+          MAVEN_ARGS: --strict-checksums
       # Only this job builds every module.
       - if: matrix.part == '' && steps.dependencies.outputs.cache-hit != 'true'
         uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
@@ -100,4 +112,4 @@ jobs:
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: test-reports-${{ strategy.job-index }}
-          path: '**/target/*-reports'
+          path: ${{ inputs.release && '~/.cache/zookit-ci/release-checks' || '**/target/*-reports' }}
