@@ -68,14 +68,15 @@ class SnapshotStreamIT {
                 .body();
     }
 
-    /** Returns what a restore preserves: everything except zxids, times and ephemerals. */
-    private static Map<String, String> lasting(ZooKeeper client) throws Exception {
+    /** Returns what a restore preserves: everything except zxids, times and ephemerals. Adds a margin to each data version above 0. */
+    private static Map<String, String> lasting(ZooKeeper client, int margin) throws Exception {
         Map<String, String> lasting = new TreeMap<>();
         TreeReading.of(client).forEach((path, line) -> {
             // Data, stat and ACL. The stat starts with czxid, mzxid, ctime, mtime, version, cversion, aversion, owner.
             String[] parts = line.split(" ", 3);
             String[] stat = parts[1].split(",", -1);
-            String version = stat[4];
+            int saved = Integer.parseInt(stat[4]);
+            int version = saved > 0 ? saved + margin : saved;
             String aclVersion = stat[6];
             String ephemeralOwner = stat[7];
             if (ephemeralOwner.equals("0")) {
@@ -119,7 +120,7 @@ class SnapshotStreamIT {
         // Apache ZooKeeper writes a full snapshot at the end of its startup.
         try (ApacheProcess apache = ApacheProcess.start(directory.resolve("apache"))) {
             ZooKeeper client = connect(apache.connectString());
-            written = lasting(client);
+            written = lasting(client, 1_000_000);
             client.close();
         }
         byte[] snapshot = Files.readAllBytes(newest(directory.resolve("apache/data/version-2")));
@@ -149,7 +150,7 @@ class SnapshotStreamIT {
             for (Member member : ensemble.members()) {
                 ZooKeeper client = connect(member.connectString());
                 client.sync("/", (code, path, context) -> {}, null);
-                TreeReading.assertSame(written, lasting(client));
+                TreeReading.assertSame(written, lasting(client, 0));
                 client.close();
             }
         }

@@ -5,7 +5,7 @@ package io.zookit.model;
  * class derives it from the znode's stat and the names of its children.
  */
 public final class SequenceNumbers {
-    /** The amount that a restore adds to a saved counter by default, so that the names issued since do not repeat. */
+    /** The amount that a restore adds to a saved counter or data version by default, so that the values issued since do not repeat. */
     public static final int RESTORE_MARGIN = 1_000_000;
 
     private static final int DIGITS = 10;
@@ -47,6 +47,11 @@ public final class SequenceNumbers {
         }
         boolean padded = number < FIRST_WITHOUT_PADDING && (start == 0 || !isDigit(name.charAt(start - 1)));
         return number < Integer.MAX_VALUE && (padded || number - counter < LAG_MAX) ? (int) number + 1 : 0;
+    }
+
+    /** Adds a margin to a saved counter or data version. A value that is still 0, has overflowed or would overflow is kept. */
+    public static int withMargin(int saved, int margin) {
+        return saved > 0 && saved <= Integer.MAX_VALUE - margin ? saved + margin : saved;
     }
 
     private static boolean isDigit(char character) {

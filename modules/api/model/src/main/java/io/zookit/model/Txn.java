@@ -34,7 +34,17 @@ public sealed interface Txn {
             boolean ephemeral,
             long ttlMillis,
             int parentCversion)
-            implements Txn {}
+            implements Txn {
+        /** Returns the creation of a persistent, container or TTL znode, as its {@link EphemeralOwner} specifies. */
+        public static Create ofOwner(
+                long owner, String path, byte @Nullable [] data, List<Acl> acl, int parentCversion) {
+            OpCode type = owner == EphemeralOwner.CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE;
+            return EphemeralOwner.isTtl(owner)
+                    ? new Create(
+                            OpCode.CREATE_TTL, path, data, acl, false, EphemeralOwner.ttlMillis(owner), parentCversion)
+                    : new Create(type, path, data, acl, false, 0, parentCversion);
+        }
+    }
 
     /**
      * Deletes a znode.

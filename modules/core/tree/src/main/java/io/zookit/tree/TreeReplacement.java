@@ -1,7 +1,6 @@
 package io.zookit.tree;
 
 import io.zookit.model.Acl;
-import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Txn;
@@ -14,8 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Computes the transactions that make the non-ephemeral znodes of a tree equal to those of a target tree, for a
- * restore. The replacement covers data, ACLs and versions, and raises sequence counters above the target's; zxids and
- * timestamps are those of the new transactions. Znodes that already match produce no transactions, so a second pass
+ * restore. The replacement covers data and ACLs. It raises data versions and sequence counters above the target's, and lowers
+ * neither; zxids and timestamps are those of the new transactions. Znodes that already match produce no transactions, so a second pass
  * reveals whether clients wrote during the first.
  *
  * <p>Ephemeral znodes belong to sessions and are not restored. Ephemeral znodes in the target tree are skipped.
@@ -170,33 +169,27 @@ public final class TreeReplacement {
         if (parent == null || pending.find(ZnodePath.parent(path)) == null) {
             return;
         }
-        long owner = desired.ephemeralOwner();
-        OpCode type = OpCode.CREATE;
-        if (owner == EphemeralOwner.CONTAINER) {
-            type = OpCode.CREATE_CONTAINER;
-        } else if (EphemeralOwner.isTtl(owner)) {
-            type = OpCode.CREATE_TTL;
-        }
-        long ttl = type == OpCode.CREATE_TTL ? EphemeralOwner.ttlMillis(owner) : 0;
         // A create yields version 0, so any other version takes a separate setData.
         boolean createsWithData = desired.version() == 0 || Quotas.isCounted(path);
         byte[] data = createsWithData ? desired.copyData() : null;
         int counter = minimumCounter(ZnodePath.parent(path), parent);
-        ready.add(new Txn.Create(type, path, data, desired.acl(), false, ttl, counter));
+        ready.add(Txn.Create.ofOwner(desired.ephemeralOwner(), path, data, desired.acl(), counter));
         if (!createsWithData) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), desired.version()));
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), minimumVersion(desired)));
         }
         if (desired.aversion() != 0) {
             ready.add(new Txn.SetAcl(path, desired.acl(), desired.aversion()));
         }
     }
 
+    /** Every change raises a version, so that a client's conditional write with an earlier one fails. */
     private void update(String path, Znode desired, PendingZnode live) {
-        if (!Quotas.isCounted(path) && (desired.version() != live.version() || !sameData(desired, live))) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), desired.version()));
+        if (!Quotas.isCounted(path) && (live.version() < minimumVersion(desired) || !sameData(desired, live))) {
+            int version = Math.max(minimumVersion(desired), live.version() + 1);
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), version));
         }
-        if (desired.aversion() != live.aversion() || !desired.acl().equals(live.acl())) {
-            ready.add(new Txn.SetAcl(path, desired.acl(), desired.aversion()));
+        if (live.aversion() < desired.aversion() || !desired.acl().equals(live.acl())) {
+            ready.add(new Txn.SetAcl(path, desired.acl(), Math.max(desired.aversion(), live.aversion() + 1)));
         }
     }
 
@@ -272,13 +265,13 @@ public final class TreeReplacement {
         ready.add(new Txn.Delete(OpCode.DELETE, child));
     }
 
-    /**
-     * Returns the saved counter plus the margin, unless the counter is 0 or would overflow. The result must not depend
-     * on the live counter, or every pass would raise it again.
-     */
+    /** Returns the saved counter with its margin. The result must not depend on the live counter, or every pass would raise it again. */
     private static int minimumCounter(String path, Znode saved) {
-        int raised = saved.cversion() + SequenceNumbers.RESTORE_MARGIN;
-        boolean getsMargin = saved.cversion() > 0 && raised > 0 && !ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER);
-        return getsMargin ? raised : saved.cversion();
+        int margin = ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER) ? 0 : SequenceNumbers.RESTORE_MARGIN;
+        return SequenceNumbers.withMargin(saved.cversion(), margin);
+    }
+
+    private static int minimumVersion(Znode saved) {
+        return SequenceNumbers.withMargin(saved.version(), SequenceNumbers.RESTORE_MARGIN);
     }
 }

@@ -89,10 +89,7 @@ class TreeReplacementTest {
             }
             byte[] data = Arrays.copyOfRange(
                     node.content(), node.dataOffset(), node.dataOffset() + Math.max(0, node.dataLength()));
-            all.put(
-                    path,
-                    node.dataLength() + Arrays.toString(data) + node.version() + " " + node.aversion() + " "
-                            + node.acl() + " " + node.ephemeralOwner());
+            all.put(path, node.dataLength() + Arrays.toString(data) + node.acl() + " " + node.ephemeralOwner());
             TreeModel.forEachChild(node, name -> collect(ZnodePath.child(path, name), all));
         }
     }
@@ -139,15 +136,61 @@ class TreeReplacementTest {
         assertTrue(server.replaceWith(source.tree) > 0, () -> "seed " + seed);
         assertEquals(source.persistentZnodes(), server.persistentZnodes(), () -> "seed " + seed);
         assertEquals(0, server.replaceWith(source.tree), () -> "seed " + seed);
-        List<String> lowerCversions = new ArrayList<>();
+        List<String> tooLow = new ArrayList<>();
         source.persistentZnodes().keySet().forEach(path -> {
             int saved = source.tree.find(path).cversion();
             int margin = saved == 0 || path.startsWith(ZnodePath.ZOOKEEPER) ? 0 : SequenceNumbers.RESTORE_MARGIN;
-            if (server.tree.find(path).cversion() < saved + margin) {
-                lowerCversions.add(path);
+            int version = source.tree.find(path).version();
+            if (server.tree.find(path).cversion() < saved + margin
+                    || server.tree.find(path).version() < (version == 0 ? 0 : version + SequenceNumbers.RESTORE_MARGIN)
+                    || server.tree.find(path).aversion()
+                            < source.tree.find(path).aversion()) {
+                tooLow.add(path);
             }
         });
-        assertEquals(List.of(), lowerCversions, () -> "seed " + seed);
+        assertEquals(List.of(), tooLow, () -> "seed " + seed);
+    }
+
+    /** Returns a server whose {@code /a} has a value and a data version. */
+    private static Server withVersion(int value, int version) {
+        Server server = new Server();
+        server.commit(0, create("/a", OpCode.CREATE, false));
+        server.commit(0, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {(byte) value}, version));
+        return server;
+    }
+
+    /** The saved value is 1. */
+    @ParameterizedTest
+    @CsvSource({
+        "5, 2, 9, 1000005",
+        "5, 1, 5, 1000005",
+        "5, 2, 1000005, 1000006",
+        "5, 1, 1000007, 1000007",
+        "0, 2, 9, 10",
+        "0, 1, 0, 0",
+        "2146483647, 2, 9, 2147483647",
+        "2146483648, 2, 9, 2146483648"
+    })
+    void noDataVersionIsIssuedAgain(int saved, int liveValue, int live, int expected) {
+        Server source = withVersion(1, saved);
+        Server server = withVersion(liveValue, live);
+
+        server.replaceWith(source.tree);
+
+        assertEquals(0, server.replaceWith(source.tree));
+        assertEquals(expected, server.tree.find("/a").version());
+        assertEquals(source.persistentZnodes(), server.persistentZnodes());
+    }
+
+    @Test
+    void aRestoredAclGetsANewVersion() {
+        Server server = withVersion(1, 0);
+        server.commit(0, new Txn.SetAcl("/a", DIGEST_ACL, 1));
+
+        server.replaceWith(withVersion(1, 0).tree);
+
+        assertEquals(Acl.OPEN_UNSAFE, server.tree.find("/a").acl());
+        assertEquals(2, server.tree.find("/a").aversion());
     }
 
     @Test

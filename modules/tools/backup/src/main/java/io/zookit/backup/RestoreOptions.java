@@ -29,7 +29,7 @@ public record RestoreOptions(
     /** The default epoch margin. */
     public static final int EPOCH_MARGIN = 1_000;
     /** The default version margin. */
-    public static final int VERSION_MARGIN = 1_000_000;
+    public static final int VERSION_MARGIN = SequenceNumbers.RESTORE_MARGIN;
 
     /** The default margin of a sequence counter. */
     public static final int COUNTER_MARGIN = SequenceNumbers.RESTORE_MARGIN;

@@ -3,7 +3,6 @@ package io.zookit.cli.backup;
 import io.zookit.cli.common.Progress;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.StatMargins;
-import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.SequenceNumbers;
@@ -64,7 +63,8 @@ final class RestoredTree {
             }
             // The saved counter may have been read before the last children were created. It omits the built-in ones.
             int counter = Math.max(parent.cversion(), parent.childCount() + (ZnodePath.isReserved(parentPath) ? 0 : 1));
-            create(znode, Math.max(counter, SequenceNumbers.counterAbove(path, counter)));
+            counter = Math.max(counter, SequenceNumbers.counterAbove(path, counter));
+            apply(Txn.Create.ofOwner(znode.owner(), path, znode.data(), znode.acl(), counter));
         }
         if (isBuiltIn || znode.version() != 0) {
             apply(new Txn.SetData(OpCode.SET_DATA, path, znode.data(), znode.version()));
@@ -72,17 +72,10 @@ final class RestoredTree {
         if (znode.nextNumber() > 0) {
             // Only the creation of a child sets a counter.
             String child = ZnodePath.child(path, temporaryName);
-            create(SavedZnode.persistent(child, null, znode.acl(), 0), znode.nextNumber());
+            apply(new Txn.Create(OpCode.CREATE, child, null, znode.acl(), false, 0, znode.nextNumber()));
             apply(new Txn.Delete(OpCode.DELETE, child));
         }
         return true;
-    }
-
-    private void create(SavedZnode znode, int parentCounter) {
-        OpCode type = znode.owner() == EphemeralOwner.CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE;
-        long ttlMillis = EphemeralOwner.isTtl(znode.owner()) ? EphemeralOwner.ttlMillis(znode.owner()) : 0;
-        type = ttlMillis > 0 ? OpCode.CREATE_TTL : type;
-        apply(new Txn.Create(type, znode.path(), znode.data(), znode.acl(), false, ttlMillis, parentCounter));
     }
 
     private void apply(Txn txn) {

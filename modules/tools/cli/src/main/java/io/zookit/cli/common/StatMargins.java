@@ -2,6 +2,7 @@ package io.zookit.cli.common;
 
 import io.zookit.model.PersistedStat;
 import io.zookit.model.RestorePaths;
+import io.zookit.model.SequenceNumbers;
 import io.zookit.model.ZnodePath;
 import java.io.PrintWriter;
 
@@ -43,11 +44,8 @@ public final class StatMargins {
     }
 
     private int raise(int value, int margin) {
-        if (value > Integer.MAX_VALUE - margin) {
-            tooHigh++;
-            return value;
-        }
-        return value <= 0 ? value : value + margin;
+        tooHigh += value > Integer.MAX_VALUE - margin ? 1 : 0;
+        return SequenceNumbers.withMargin(value, margin);
     }
 
     /** Warns of the values that were kept because the margin would overflow them. Returns true if there were none. */
