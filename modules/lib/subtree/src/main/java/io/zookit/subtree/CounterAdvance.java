@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Raises the sequence counter of each written znode to its saved value, and above the sequence number of every written
@@ -36,6 +37,12 @@ public final class CounterAdvance {
     private static final int MULTI_CHARS_MAX = 64 * 1024;
     private static final String NAMES_MAY_REPEAT = "Sequential creates there may reuse names.";
 
+    /** Receives each counter that a dry run would raise. */
+    public interface Preview {
+        /** @param from the counter after the planned children have been created */
+        void raises(String path, int from, int to);
+    }
+
     /** A znode whose counter may be too low. */
     private static final class Parent {
         private final String path;
@@ -44,6 +51,8 @@ public final class CounterAdvance {
         private int margin;
         private int liveCounter;
         private int counterAboveChildren;
+        /** The number of children that a dry run would create. */
+        private int plannedChildren;
 
         Parent(String path) {
             this.path = path;
@@ -80,6 +89,7 @@ public final class CounterAdvance {
     private final ZnodeTally unsupportedMargins = new ZnodeTally();
     private final ServerFeatures features;
     private final Set<String> reported = new HashSet<>();
+    private @Nullable Preview preview;
     private long budget;
     private int batchZnodes;
     private long batchChars;
@@ -109,6 +119,22 @@ public final class CounterAdvance {
         return new CounterAdvance(session, BUDGET, false, writer::flush);
     }
 
+    /** Like {@link #duringCopy}, but reports the counters instead of raising them. The caller must pass each creation to {@link #plan}. */
+    public static CounterAdvance dryRun(ZnodeSession session, Preview preview) {
+        CounterAdvance counters = new CounterAdvance(session, 0, false, () -> {});
+        counters.preview = preview;
+        return counters;
+    }
+
+    /** Records that a dry run would create a znode, which advances the counter of its parent. */
+    public void plan(String path) {
+        if (!path.equals(ZnodePath.ROOT)) {
+            // The slash keeps the znode itself, whose children follow.
+            makeRoom(path + "/");
+            parents.computeIfAbsent(ZnodePath.parent(path), Parent::new).plannedChildren++;
+        }
+    }
+
     /** Adds the counter of a znode, and the sequence number in its name. */
     public void add(SavedZnode znode) {
         add(znode, 0);
@@ -125,10 +151,7 @@ public final class CounterAdvance {
         if ((!numbered && znode.nextNumber() <= 0) || RestorePaths.isReserved(session.absolute(path))) {
             return;
         }
-        batchChars += path.length();
-        if (++batchZnodes > BATCH_ZNODES_MAX || batchChars > BATCH_CHARS_MAX) {
-            raiseAllButAncestorsOf(path);
-        }
+        makeRoom(path);
         if (znode.nextNumber() > 0) {
             Parent parent = parents.computeIfAbsent(path, Parent::new);
             parent.savedCounter = znode.nextNumber();
@@ -138,6 +161,13 @@ public final class CounterAdvance {
             parents.computeIfAbsent(ZnodePath.parent(path), Parent::new)
                     .children
                     .add(path);
+        }
+    }
+
+    private void makeRoom(String path) {
+        batchChars += path.length();
+        if (++batchZnodes > BATCH_ZNODES_MAX || batchChars > BATCH_CHARS_MAX) {
+            raiseAllButAncestorsOf(path);
         }
     }
 
@@ -167,6 +197,12 @@ public final class CounterAdvance {
         completeWrites.run();
         due.forEach(parent -> parents.remove(parent.path));
         List<Parent> low = tooLow(due);
+        if (preview != null) {
+            for (Parent parent : low) {
+                preview.raises(parent.path, parent.liveCounter, parent.targetWithMargin());
+            }
+            return;
+        }
         if (low.isEmpty()) {
             return;
         }
@@ -206,8 +242,9 @@ public final class CounterAdvance {
             Stat stat = reply.ifReadable();
             if (reply.error() == ErrorCode.NO_AUTH) {
                 report(parent, "unreadable");
-            } else if (stat != null && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
-                parent.liveCounter = SequenceNumbers.counter(stat);
+            } else if (stat == null ? preview != null : !EphemeralOwner.isSession(stat.ephemeralOwner())) {
+                // In a dry run, a missing znode has yet to be created.
+                parent.liveCounter = (stat == null ? 0 : SequenceNumbers.counter(stat)) + parent.plannedChildren;
                 parent.readChildren();
                 if (parent.isTooHighForMargin()) {
                     lostMargins.add(parent.path + " (too high)");

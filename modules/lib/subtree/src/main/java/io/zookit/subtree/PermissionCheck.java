@@ -51,7 +51,7 @@ final class PermissionCheck {
         this.session = session;
     }
 
-    /** Revises a batch of plans. Their parents must be in the same or an earlier batch, except in deletes. */
+    /** Revises a batch of plans. Except in deletes, the batches must be in depth-first or alphabetical order. */
     void check(List<ZnodePlan> batch) {
         // The check of a znode depends on that of its parent, so only the znodes of one depth share a round trip.
         Map<Integer, List<ZnodePlan>> levels = new TreeMap<>();
@@ -70,6 +70,9 @@ final class PermissionCheck {
                 revise(level.get(i), probes.get(i));
             }
         }
+        // In both orders, only a prefix of the last path can be the parent of a later one.
+        planned.keySet()
+                .removeIf(path -> !batch.isEmpty() && !batch.getLast().path().startsWith(path));
     }
 
     private static int depth(String path) {

@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * Writes saved znodes to a live tree without replacing what other clients write at the same time. The caller passes
- * parents before their children, and calls {@link #flush} at the end. The writer holds one batch in memory; a dry run
- * also holds the paths. A znode that cannot be written goes into the {@link Report}, and the others are still written.
+ * parents before their children, and calls {@link #flush} at the end. The writer holds one batch in memory. A dry run
+ * also holds the paths of existing znodes, and needs depth-first or alphabetical order. A znode that cannot be written goes into the {@link Report}, and the others are still written.
  * {@link CounterAdvance} raises the sequence counters afterwards. Not thread-safe.
  *
  * <p>Any method may throw {@link SubtreeException}.

@@ -18,16 +18,25 @@ import org.jspecify.annotations.Nullable;
 record ChangePrinter(PrintStream out, boolean json) {
     /** Prints a difference, with the lines of its {@link #diff} if there are any. */
     void print(Kind kind, SubtreeEntry entry, List<String> diff) {
+        print(kind.sign, kind.toString().toLowerCase(Locale.ROOT), entry.relativePath(), diff);
+    }
+
+    /** Prints that a sequence counter is raised, which does not count as a change of the znode. */
+    void printCounter(String path, int from, int to) {
+        print('^', "counter", path, List.of("sequence counter: " + from + " -> " + to));
+    }
+
+    private void print(char sign, String difference, String path, List<String> diff) {
         if (json) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            fields.put("difference", kind.toString().toLowerCase(Locale.ROOT));
-            fields.put("path", entry.relativePath());
+            fields.put("difference", difference);
+            fields.put("path", path);
             if (!diff.isEmpty()) {
                 fields.put("diff", diff);
             }
             out.println(Json.text(fields));
         } else {
-            out.println(kind.sign + " " + Escapes.unprintable(entry.relativePath()));
+            out.println(sign + " " + Escapes.unprintable(path));
             diff.forEach(line -> out.println("    " + line));
         }
     }

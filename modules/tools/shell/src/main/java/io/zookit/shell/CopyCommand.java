@@ -22,7 +22,7 @@ final class CopyCommand extends TransferCommand {
             return;
         }
         ClusterSubtree cluster = (ClusterSubtree) to;
-        checkNoOverlap(from, cluster);
+        checkNoOverlap(from, cluster, true);
         checkSource(from);
         Map<Kind, Integer> counts = count(from, to);
         if (counts.getOrDefault(Kind.CHANGE, 0) > 0 && !replaces) {

@@ -83,11 +83,17 @@ final class InitializeCommand extends TransferCommand {
     /** Returns the paths that this run has created. */
     private static Set<String> createMissing(Subtree from, ClusterSubtree to) {
         Set<String> created = new HashSet<>();
-        Transfer transfer = new Transfer(from, to, false, true, new Report((action, path) -> {
-            if (action == Action.CREATE) {
-                created.add(path);
-            }
-        }));
+        Transfer transfer = new Transfer(
+                from,
+                to,
+                false,
+                true,
+                new Report((action, path) -> {
+                    if (action == Action.CREATE) {
+                        created.add(path);
+                    }
+                }),
+                null);
         transfer.createMissing();
         transfer.finish();
         return created;

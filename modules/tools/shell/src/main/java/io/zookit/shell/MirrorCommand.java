@@ -1,7 +1,13 @@
 package io.zookit.shell;
 
+import io.zookit.export.SubtreeEntry;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.ZnodePath;
 import io.zookit.shell.SubtreeComparison.Kind;
+import io.zookit.subtree.CounterAdvance;
 import io.zookit.subtree.Plural;
+import io.zookit.subtree.Report;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,7 +21,8 @@ import picocli.CommandLine.Option;
 final class MirrorCommand extends TransferCommand {
     @Option(
             names = {"-n", "--dry-run"},
-            description = "Change nothing, and list each change with a diff of its text and ACL.")
+            description =
+                    "Change nothing. List each change with a diff of its text and ACL, and fail if a real run would.")
     boolean dry;
 
     @Override
@@ -24,6 +31,9 @@ final class MirrorCommand extends TransferCommand {
             throw CommandException.failed("Cannot compare with " + target + ", which is not a regular file. Use cp.");
         }
         checkSource(from);
+        if (to instanceof ClusterSubtree cluster) {
+            checkNoOverlap(from, cluster, !dry);
+        }
         if (dry) {
             preview(shell, from, to);
             return;
@@ -33,13 +43,13 @@ final class MirrorCommand extends TransferCommand {
             file.write(from.entries(), !withoutAcl, shell.err());
             shell.err().println(text(counts));
         } else {
-            ClusterSubtree cluster = (ClusterSubtree) to;
-            checkNoOverlap(from, cluster);
             int deletions = counts.getOrDefault(Kind.DELETE, 0);
             if (deletions > 0) {
                 shell.confirm(text(counts) + " at " + target + ".");
             }
-            shell.err().println(mirror(from, cluster, shell.promptsForConfirmation() ? deletions : Long.MAX_VALUE));
+            shell.err()
+                    .println(mirror(
+                            from, (ClusterSubtree) to, shell.promptsForConfirmation() ? deletions : Long.MAX_VALUE));
         }
     }
 
@@ -49,14 +59,28 @@ final class MirrorCommand extends TransferCommand {
             boolean deletes = kind == Kind.DELETE;
             printer.print(
                     kind, entry, ChangePrinter.diff(deletes ? entry : replaced, deletes ? null : entry, !withoutAcl));
-            if (deletes && to instanceof ClusterSubtree cluster) {
-                cluster.planDeletion(cluster.placed(entry).path());
-            }
         });
-        (json ? shell.err() : shell.out()).println(text(counts));
-        if (to instanceof ClusterSubtree cluster && !cluster.blockedDeletions().isEmpty()) {
-            throw CommandException.failed(String.join("\n", cluster.blockedDeletions()));
+        try {
+            if (to instanceof ClusterSubtree cluster) {
+                rehearse(from, cluster, printer);
+            }
+        } finally {
+            (json ? shell.err() : shell.out()).println(text(counts));
         }
+    }
+
+    /** Takes the steps of a real run without writing, so that it fails where that would. Prints the counters that it would raise. */
+    private void rehearse(Subtree from, ClusterSubtree to, ChangePrinter printer) {
+        String top = to.top();
+        if (!top.equals(ZnodePath.ROOT)
+                && to.session().stats(List.of(ZnodePath.parent(top))).next().error() == ErrorCode.NO_NODE) {
+            throw CommandException.failed(ErrorMessages.of(ErrorCode.NO_NODE, top));
+        }
+        CounterAdvance.Preview counters = (path, before, after) -> printer.printCounter(
+                ZnodePath.isWithin(path, top) ? SubtreeEntry.relativize(top, path) : "/..", before, after);
+        Transfer transfer = new Transfer(from, to, true, !withoutAcl, new Report(), counters);
+        transfer.copy(true);
+        transfer.finish();
     }
 
     /** Makes the target equal to the source, and returns a summary. If more deletions are needed than allowed, nothing is deleted. */

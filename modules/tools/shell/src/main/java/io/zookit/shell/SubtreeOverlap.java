@@ -21,16 +21,19 @@ final class SubtreeOverlap {
     private SubtreeOverlap() {}
 
     /**
+     * @param mayWrite false in a dry run, which finds an overlap only within one connection
      * @throws CommandException if one subtree contains the other, or if that cannot be ruled out
      */
-    static void refuse(ClusterSubtree source, ClusterSubtree target) {
+    static void refuse(ClusterSubtree source, ClusterSubtree target, boolean mayWrite) {
         String from = source.absolute(source.top());
         String to = target.absolute(target.top());
         if (!ZnodePath.isWithin(from, to) && !ZnodePath.isWithin(to, from)) {
             return;
         }
         if (source.client() == target.client()
-                || (!differ(source.rootClient(), target.rootClient(), from) && seesWritesOf(source, target))) {
+                || (mayWrite
+                        && !differ(source.rootClient(), target.rootClient(), from)
+                        && seesWritesOf(source, target))) {
             throw CommandException.failed(
                     "The source " + from + " and the target " + to + " overlap on the same ensemble.");
         }

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Passes the differences between two subtrees to a {@link SubtreeWriter}, for {@code cp} and {@code mirror}. */
 final class Transfer {
@@ -22,6 +23,7 @@ final class Transfer {
     private final ClusterSubtree target;
     private final AclCheck acls;
     private final boolean withAcl;
+    private final boolean isDryRun;
     private final Report report;
     private final SubtreeWriter writer;
     private final CounterAdvance counters;
@@ -32,10 +34,18 @@ final class Transfer {
     private final Deque<Stat> surplusStats = new ArrayDeque<>();
 
     Transfer(Subtree source, ClusterSubtree target, boolean overwrites, boolean withAcl) {
-        this(source, target, overwrites, withAcl, new Report());
+        this(source, target, overwrites, withAcl, new Report(), null);
     }
 
-    Transfer(Subtree source, ClusterSubtree target, boolean overwrites, boolean withAcl, Report report) {
+    /** @param preview if present, nothing is written, and it receives the counters that would be raised */
+    Transfer(
+            Subtree source,
+            ClusterSubtree target,
+            boolean overwrites,
+            boolean withAcl,
+            Report report,
+            CounterAdvance.@Nullable Preview preview) {
+        this.isDryRun = preview != null;
         this.report = report;
         this.source = source;
         this.acls = new AclCheck(source, target);
@@ -43,8 +53,10 @@ final class Transfer {
         this.withAcl = withAcl;
         WriteOptions.Mode mode = overwrites ? WriteOptions.Mode.OVERWRITE : WriteOptions.Mode.CREATE_MISSING;
         this.writer = new SubtreeWriter(
-                target.session(), new WriteOptions(mode, withAcl, 0, false), Baseline.whenRead(), report);
-        this.counters = CounterAdvance.duringCopy(target.session(), writer);
+                target.session(), new WriteOptions(mode, withAcl, 0, isDryRun), Baseline.whenRead(), report);
+        this.counters = preview == null
+                ? CounterAdvance.duringCopy(target.session(), writer)
+                : CounterAdvance.dryRun(target.session(), preview);
     }
 
     /**
@@ -70,7 +82,7 @@ final class Transfer {
         };
         SubtreeComparison.of(counted, target.entries(), withAcl, (kind, entry, _) -> {
             switch (kind) {
-                case CREATE -> writer.create(writable(entry));
+                case CREATE -> create(writable(entry));
                 case CHANGE -> writer.write(writable(entry));
                 case DELETE -> {
                     if (collectsSurplus) {
@@ -85,6 +97,16 @@ final class Transfer {
         writer.flush();
         counters.finish();
         requireNone(writeNotes());
+    }
+
+    private void create(SavedZnode znode) {
+        if (isDryRun) {
+            counters.plan(znode.path());
+            // No creation fails in a dry run, so only a comparison finds an ephemeral znode at the path.
+            writer.write(znode);
+        } else {
+            writer.create(znode);
+        }
     }
 
     /** Creates the znodes that the target lacks. Unlike {@link #copy}, it needs no permission to read the target's other znodes. */
@@ -143,7 +165,10 @@ final class Transfer {
             String first = report.firstFailure()
                     .map(failure -> ErrorMessages.of(failure.code(), failure.path()) + "\n")
                     .orElse("");
-            throw CommandException.failed(first + String.join("\n", notes) + "\nIncomplete: " + summary());
+            throw CommandException.failed(first
+                    + String.join("\n", notes)
+                    + (isDryRun ? "\nA real run would be incomplete: " : "\nIncomplete: ")
+                    + summary());
         }
     }
 }

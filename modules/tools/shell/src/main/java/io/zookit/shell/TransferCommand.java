@@ -96,9 +96,9 @@ abstract class TransferCommand extends ExtendedCommand {
         }
     }
 
-    static void checkNoOverlap(Subtree from, ClusterSubtree to) {
+    static void checkNoOverlap(Subtree from, ClusterSubtree to, boolean mayWrite) {
         if (from instanceof ClusterSubtree cluster) {
-            SubtreeOverlap.refuse(cluster, to);
+            SubtreeOverlap.refuse(cluster, to, mayWrite);
         }
     }
 }

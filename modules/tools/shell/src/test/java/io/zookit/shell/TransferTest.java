@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.BlockingClient;
+import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.localserver.LocalServer;
@@ -14,6 +15,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import io.zookit.model.SequenceNumbers;
+import io.zookit.model.Stat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +24,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -299,8 +307,90 @@ class TransferTest {
 
     @Test
     void anEphemeralZnodeInTheWayIsNotReportedAsAConcurrentChange() {
-        run("create /from", "create /from/lock", "create /to", "create -e /to/lock");
-        assertFails("mirror /from /to", "or as an ephemeral znode, and was left alone: /to/lock");
+        run("create /from", "create /from/lock", "create /from/lock/a", "create /to", "create -e /to/lock");
+        assertBothFail("/from /to", "or as an ephemeral znode, and was left alone: /to/lock");
+    }
+
+    /** Requires the same message from a dry run and a real run, and that the dry run leaves all stats as they are. */
+    private void assertBothFail(String operands, String message) {
+        Map<String, Stat> before = stats();
+        assertFails("mirror -n " + operands, message);
+        assertEquals(before, stats());
+        assertFails("mirror " + operands, message);
+    }
+
+    private Map<String, Stat> stats() {
+        Map<String, Stat> stats = new TreeMap<>();
+        SubtreeWalk.over(client, "/", SubtreeWalk.Content.NONE)
+                .forEachRemaining(node -> stats.put(node.path(), node.stat()));
+        return stats;
+    }
+
+    @Test
+    void aDryRunFailsWhereARealRunDoes() {
+        run("create /from", "create /from/a new", "create /readable", "create /readable/a old world:anyone:r");
+        run("create /full", "create /full/a new", "create /full/b", "setAcl /full world:anyone:r");
+        run("create /empty null world:anyone:r");
+        assertBothFail("--no-acl /from /readable", "Insufficient permission : /readable/a");
+        assertBothFail("--no-acl /from /full", "Insufficient permission : /full/b");
+        assertBothFail("--no-acl /from /empty", "2 znodes cannot be read or written");
+        assertBothFail("/from /missing/to", "Node does not exist: /missing/to");
+        assertBothFail("/from /from/a", "overlap on the same ensemble");
+    }
+
+    /** The queues take several batches. Their creation alone brings the counters of {@code /} and {@code /full} to their values. */
+    @Test
+    void aDryRunListsTheCountersThatARealRunRaises() {
+        run("create /from", "create /from/drained", "create /from/full", "create /from/named");
+        run("create -s /from/drained/item-", "delete /from/drained/item-0000000000", "create /from/named/n0000000041");
+        for (int batch = 0; batch < 3; batch++) {
+            znodes.multi(Collections.nCopies(
+                    500, new Change.Create("/from/full/", null, CreateMode.PERSISTENT_SEQUENTIAL, Acl.OPEN_UNSAFE, 0)));
+        }
+        assertListsCounters(Map.of("/drained", "0 -> 1", "/named", "1 -> 42"));
+        assertEquals(
+                List.of(3, 1, 1500, 42),
+                Stream.of("", "/drained", "/full", "/named")
+                        .map(name -> counter("/to" + name))
+                        .toList());
+        assertListsCounters(Map.of());
+
+        run("create -s /from/drained/item-", "create -s /from/drained/item-", "delete /from/drained/item-0000000002");
+        assertListsCounters(Map.of("/drained", "2 -> 3"));
+        assertEquals(3, counter("/to/drained"));
+
+        output.reset();
+        run("mirror -n --no-acl --json /from/drained /to/full/0000002000");
+        assertTrue(
+                printed()
+                        .contains(
+                                "{\"difference\":\"counter\",\"path\":\"/..\",\"diff\":[\"sequence counter: 1501 -> 2001\"]}"),
+                this::printed);
+    }
+
+    /** Checks the counters in a dry run, and then makes the real run. */
+    private void assertListsCounters(Map<String, String> expected) {
+        Map<String, Stat> before = stats();
+        output.reset();
+        run("mirror -n /from /to");
+        assertEquals(
+                expected,
+                Pattern.compile("\\^ (\\S+)\\s+sequence counter: (.*)")
+                        .matcher(printed())
+                        .results()
+                        .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2))));
+        assertEquals(before, stats());
+        run("mirror /from /to");
+    }
+
+    @Test
+    void aDryRunAcceptsAMissingChroot() {
+        run("create /from", "create /from/a", "cp /from file:" + file);
+        shell.connect(server.connectString() + "/new");
+        run("mirror -n file:" + file + " /");
+        assertFalse(znodes.stat("/new", null).isPresent());
+        run("mirror file:" + file + " /");
+        assertEquals(List.of("a"), znodes.children("/new"));
     }
 
     @Test
