@@ -114,7 +114,7 @@ export class HistoryView {
         this.state.className = 'callout warn';
         this.state.textContent = failure.message;
         this.more.hidden = !before;
-        // Listing the deletions needs little memory, so it also works for a subtree that is too large for the changes.
+        // Listing the deletions needs little memory, so it also works if a znode is too large for the changes.
         await (failure.status === 413 && told(() => this.loadDeletions(DELETIONS_SHOWN)));
       }
     }

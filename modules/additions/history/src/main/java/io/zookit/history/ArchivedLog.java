@@ -32,6 +32,11 @@ final class ArchivedLog {
         }
     }
 
+    /** Thrown by a visitor to end a {@link #replay}, whose caller catches it. */
+    static final class StopException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     private record Entry(Segment segment, SegmentSummary summary, boolean indexed) {}
 
     private final StorageArchive archive;

@@ -31,7 +31,7 @@ final class DeletedZnodes implements StateSink {
     DeletedZnodes(FoundDeletion found, QueryLimits limits) {
         this.found = found;
         this.deletion = found.deletion();
-        this.state = new SubtreeState(found.scope(), limits);
+        this.state = new SubtreeState(found.scope(), limits, _ -> true);
     }
 
     @Override

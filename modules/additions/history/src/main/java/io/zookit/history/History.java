@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queries past states and changes of znodes, using the snapshots and transaction logs of one server. An instance lists
- * these files at its first query, and lists them again only if one of them is purged, or in {@link #end}. Memory depends on the size of the
- * queried subtree, not on the length of the log. Not thread-safe.
+ * these files at its first query, and lists them again only if one of them is purged, or in {@link #end}. The memory for a past state depends on the size of the
+ * queried subtree, not on the length of the log. A list of changes works for a subtree of any size. Not thread-safe.
  *
  * <p>Queries throw {@link HistoryException}, or {@link io.zookit.spi.storage.StorageException} if a file cannot be read.
  */
@@ -74,58 +74,26 @@ public final class History implements HistoryQueries {
     @Override
     public void changes(
             String path, boolean recursive, @Nullable Moment since, @Nullable Moment until, Listener listener) {
-        Scope scope = new Scope(path, recursive, false);
-        Progress progress = new Progress(listener);
+        ChangeReplay replay = new ChangeReplay(new Scope(path, recursive, false), limits, listener);
         query(current -> {
-            long after = since == null ? -1 : current.boundOf(since.previous());
-            long last = until == null ? Long.MAX_VALUE : current.boundOf(until);
-            progress.replay(current, scope, after, last, () -> new SubtreeState(scope, limits));
-            return progress;
+            replay.replay(current, zxidBefore(current, since), lastZxid(current, until));
+            return replay;
         });
     }
 
-    /** The position of a {@link #changes} query, from which it resumes after a purge. */
-    private static final class Progress {
-        private final Listener listener;
+    /** Like {@link #changes}, but replays only the newest ones. The limits are those of {@link NewestChanges}. */
+    NewestChanges newestChanges(
+            Scope scope, @Nullable Moment since, @Nullable Moment until, int countMax, long bytesMax) {
+        return query(current -> new NewestChanges(countMax, bytesMax)
+                .collect(current, scope, zxidBefore(current, since), lastZxid(current, until), limits));
+    }
 
-        /** The zxid up to which the changes have been replayed, or -1 before the first. */
-        private long doneZxid = -1;
+    private static long zxidBefore(Timeline timeline, @Nullable Moment since) {
+        return since == null ? -1 : timeline.boundOf(since.previous());
+    }
 
-        Progress(Listener listener) {
-            this.listener = listener;
-        }
-
-        /**
-         * Reports the changes in {@code (after, last]} that are not reported yet. Each span is replayed from one of its snapshots, and
-         * the transactions before the first wanted one only build the state.
-         */
-        void replay(Timeline timeline, Scope scope, long after, long last, Supplier<SubtreeState> states) {
-            List<Timeline.Span> spans = timeline.spans();
-            for (int i = 0; i < spans.size() && spans.get(i).first() <= last; i++) {
-                Timeline.Span span = spans.get(i);
-                long from = Math.max(after, doneZxid);
-                if (span.last() < from) {
-                    continue;
-                }
-                // Without a snapshot before the first wanted change, report as much as the span has.
-                Timeline.Base<SubtreeState> newest = timeline.newestBase(span, scope, from, states);
-                Timeline.Base<SubtreeState> base = newest != null ? newest : timeline.oldestBase(span, scope, states);
-                if (base == null) {
-                    continue;
-                }
-                boolean continuesPreviousSpan = i > 0 && base.zxid() == span.first() && !timeline.hasGapBefore(i);
-                if (doneZxid >= 0 && base.zxid() > from && !continuesPreviousSpan) {
-                    listener.gap(doneZxid, base.zxid());
-                }
-                timeline.log().replay(scope, base.zxid(), Math.min(last, span.last()), txn -> {
-                    long zxid = txn.header().zxid();
-                    boolean stateIsExact = zxid > base.exactZxid();
-                    base.sink().apply(txn, stateIsExact, zxid > from ? listener::change : _ -> {});
-                    doneZxid = Math.max(doneZxid, zxid);
-                });
-                doneZxid = span.last();
-            }
-        }
+    private static long lastZxid(Timeline timeline, @Nullable Moment until) {
+        return until == null ? Long.MAX_VALUE : timeline.boundOf(until);
     }
 
     @Override
@@ -138,7 +106,8 @@ public final class History implements HistoryQueries {
     }
 
     PastSubtree collect(Scope scope, long zxid) {
-        return replay(scope, zxid, () -> new SubtreeState(scope, limits)).subtree(zxid);
+        return replay(scope, zxid, () -> new SubtreeState(scope, limits, _ -> true))
+                .subtree(zxid);
     }
 
     DeletedSubtree collect(FoundDeletion found) {

@@ -135,7 +135,7 @@ public final class HistoryResponder {
             try {
                 history.changes(path, request.recursive(), request.since(), request.moment(), this);
                 return 0;
-            } catch (PageFullException full) {
+            } catch (ArchivedLog.StopException full) {
                 return zxid;
             }
         }
@@ -145,7 +145,7 @@ public final class HistoryResponder {
             boolean beginsTransaction = zxid != 0 && change.header().zxid() != zxid;
             zxid = change.header().zxid();
             if (beginsTransaction && flushedBytes + out.size() >= bytesMax) {
-                throw new PageFullException();
+                throw new ArchivedLog.StopException();
             }
             out.writeByte(HistoryCodec.CHANGE);
             HistoryCodec.writeChange(out, change);
@@ -157,10 +157,5 @@ public final class HistoryResponder {
             out.writeByte(HistoryCodec.GAP);
             HistoryCodec.writeLongs(out, afterZxid, untilZxid);
         }
-    }
-
-    /** Ends the replay of the log. */
-    private static final class PageFullException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
     }
 }

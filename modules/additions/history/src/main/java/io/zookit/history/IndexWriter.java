@@ -39,14 +39,14 @@ final class IndexWriter {
         endBatch();
         int number = 0;
         for (SegmentSummary.Run run : summary.runs()) {
-            table.put(IndexKeys.RUN + IndexKeys.number(number++), longs(run.first(), run.last(), run.previous()));
+            JuteWriter zxids = new JuteWriter(SMALL_BYTES);
+            HistoryCodec.writeLongs(zxids, run.first(), run.last(), run.previous());
+            table.put(IndexKeys.RUN + IndexKeys.number(number++), zxids.toByteArray());
         }
         JuteWriter value = new JuteWriter(SMALL_BYTES);
         value.writeString(IndexKeys.VERSION + fingerprint);
         value.writeInt(batches);
-        value.writeLong(summary.timeMin());
-        value.writeLong(summary.timeMax());
-        value.writeLong(summary.lastTime());
+        HistoryCodec.writeLongs(value, summary.timeMin(), summary.timeMax(), summary.lastTime());
         table.put(IndexKeys.SUMMARY, value.toByteArray());
 
         table.finish();
@@ -56,13 +56,8 @@ final class IndexWriter {
     private void addRecord() {
 
         Txn txn = Writes.decode(reader).txn();
-        if (txn instanceof Txn.CloseSession close) {
-            List<String> paths = close.paths();
-            (paths == null ? List.of(IndexKeys.UNLISTED) : paths).forEach(this::addPath);
-        }
-        for (Txn write : Writes.of(txn)) {
-            addPath(Writes.path(write));
-        }
+        List<String> paths = Writes.isUnlistedClose(txn) ? List.of(IndexKeys.UNLISTED) : Writes.paths(txn, _ -> true);
+        paths.forEach(this::addPath);
         if (batchBytes >= BATCH_BYTES_MAX) {
             endBatch();
         }
@@ -91,13 +86,5 @@ final class IndexWriter {
         batch.clear();
         batchBytes = 0;
         batches++;
-    }
-
-    private static byte[] longs(long... numbers) {
-        JuteWriter value = new JuteWriter(SMALL_BYTES);
-        for (long number : numbers) {
-            value.writeLong(number);
-        }
-        return value.toByteArray();
     }
 }

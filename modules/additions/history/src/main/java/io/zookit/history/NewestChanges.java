@@ -1,6 +1,7 @@
 package io.zookit.history;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  * dropped one whole transaction at a time, so a follow-up query can continue just before the oldest zxid that was kept.
  * A transaction is truncated only if it exceeds the limits by itself.
  */
-public final class NewestChanges implements HistoryQueries.Listener {
+final class NewestChanges implements HistoryQueries.Listener {
     /** The estimated size of one change in a response. */
     private static final int CHANGE_BYTES = 1024;
 
@@ -18,13 +19,51 @@ public final class NewestChanges implements HistoryQueries.Listener {
     private final Deque<ZnodeChange> changes = new ArrayDeque<>();
     private long bytes;
     private boolean hasOlder;
-    private long cutZxid = -1;
     private long cutChanges;
 
     /** Creates an empty list. The newest change is kept regardless of its size. */
-    public NewestChanges(int countMax, long bytesMax) {
+    NewestChanges(int countMax, long bytesMax) {
         this.countMax = countMax;
         this.bytesMax = bytesMax;
+    }
+
+    /** Collects the newest changes in {@code (after, last]}, without replaying the transactions that would be dropped. */
+    NewestChanges collect(Timeline timeline, Scope scope, long after, long last, QueryLimits limits) {
+        long older = findOlderZxid(timeline, scope, after, last);
+        new ChangeReplay(scope, limits, this).replay(timeline, older, last);
+        hasOlder |= older > after && !changes.isEmpty();
+        if (older > after && changes.isEmpty()) {
+            // No readable snapshot precedes those changes, but an earlier span may have others.
+            new ChangeReplay(scope, limits, this).replay(timeline, after, older);
+        }
+        return this;
+    }
+
+    /** Searches the log backwards for the newest transaction that would be dropped. Returns {@code after} if there is none. */
+    private long findOlderZxid(Timeline timeline, Scope scope, long after, long last) {
+        int missing = countMax + 1;
+        for (Timeline.Span span : timeline.spans().reversed()) {
+            long end = Math.min(last, span.last());
+            for (long base : span.bases().headSet(end, false).reversed()) {
+                // One zxid for each change. A larger transaction is truncated, and fills the list by itself.
+                Deque<Long> zxids = new ArrayDeque<>();
+                timeline.log().replay(scope, Math.max(base, after), end, logged -> {
+                    int count = Math.min(
+                            countMax,
+                            Writes.paths(logged.txn(), scope::contains).size());
+                    zxids.addAll(Collections.nCopies(count, logged.header().zxid()));
+                    while (zxids.size() > countMax + 1) {
+                        zxids.removeFirst();
+                    }
+                });
+                if (zxids.size() >= missing) {
+                    return List.copyOf(zxids).get(zxids.size() - missing);
+                }
+                missing -= zxids.size();
+                end = base;
+            }
+        }
+        return after;
     }
 
     @Override
@@ -34,8 +73,7 @@ public final class NewestChanges implements HistoryQueries.Listener {
         while (changes.size() > 1 && (changes.size() > countMax || bytes > bytesMax)) {
             long oldest = changes.getFirst().header().zxid();
             if (oldest == change.header().zxid()) {
-                cutChanges = oldest == cutZxid ? cutChanges + 1 : 1;
-                cutZxid = oldest;
+                cutChanges++;
                 bytes -= bytes(changes.removeFirst());
             } else {
                 hasOlder = true;
@@ -54,17 +92,17 @@ public final class NewestChanges implements HistoryQueries.Listener {
     }
 
     /** Returns the changes, oldest first. */
-    public List<ZnodeChange> changes() {
+    List<ZnodeChange> changes() {
         return List.copyOf(changes);
     }
 
     /** Returns whether older transactions were dropped. */
-    public boolean hasOlder() {
+    boolean hasOlder() {
         return hasOlder;
     }
 
     /** Returns the number of changes that are missing from the oldest transaction that was kept. */
-    public long omittedOfTransaction() {
+    long omittedOfTransaction() {
         return cutChanges;
     }
 }

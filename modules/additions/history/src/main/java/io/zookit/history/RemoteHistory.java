@@ -84,7 +84,7 @@ public final class RemoteHistory implements HistoryQueries {
     @Override
     public PastSubtree read(String path, boolean recursive, @Nullable Moment at) {
         Scope scope = new Scope(path, recursive, true);
-        var records = new RecordStream.Decoder<>(header -> new SubtreeState(scope, limits), limits.checkpoint());
+        var records = new RecordStream.Decoder<>(_ -> new SubtreeState(scope, limits, _ -> true), limits.checkpoint());
         exchange.send(path, new HistoryRequest(Method.READ, recursive, null, at, 0, true).encode(), records);
         SubtreeState state = records.sink();
         return decode(

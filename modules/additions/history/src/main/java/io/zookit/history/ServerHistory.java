@@ -104,8 +104,9 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
         boolean withData = flag(parameters, "data", false);
         int limit = (int) number(parameters, "limit", CHANGES_DEFAULT, CHANGES_MAX);
         return query((history, fields) -> {
-            NewestChanges newest = new NewestChanges(limit, heapBytesMax / RESPONSE_DIVISOR);
-            history.changes(path, recursive, since, before == null ? null : before.previous(), newest);
+            Scope scope = new Scope(path, recursive, false);
+            Moment until = before == null ? null : before.previous();
+            NewestChanges newest = history.newestChanges(scope, since, until, limit, heapBytesMax / RESPONSE_DIVISOR);
             fields.put("path", path);
             fields.put("range", HistoryFields.of(history.range()));
             fields.put("more", newest.hasOlder());

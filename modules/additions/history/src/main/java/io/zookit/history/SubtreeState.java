@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class SubtreeState implements StateSink {
 
     private final Scope scope;
     private final HeapBudget budget;
+    private final Predicate<PastZnode> isNeeded;
 
     /** The order of insertion is close to the order of the paths, which makes sorting them fast. */
     private final Map<String, PastZnode> znodes = new LinkedHashMap<>();
@@ -39,7 +41,9 @@ final class SubtreeState implements StateSink {
     private final Map<Long, Set<String>> ephemerals = new HashMap<>();
     private final Map<List<Acl>, List<Acl>> sharedAcls = new HashMap<>();
 
-    SubtreeState(Scope scope, QueryLimits limits) {
+    /** @param isNeeded selects the znodes to hold. The changes of the others lack their states, or are not reported at all */
+    SubtreeState(Scope scope, QueryLimits limits, Predicate<PastZnode> isNeeded) {
+        this.isNeeded = isNeeded;
         this.scope = scope;
         this.budget = new HeapBudget(limits);
     }
@@ -66,7 +70,7 @@ final class SubtreeState implements StateSink {
 
     @Override
     public void znode(PastZnode znode) {
-        put(new PastZnode(znode.path(), znode.data(), shared(znode.acl()), znode.stat()));
+        put(znode);
     }
 
     @Override
@@ -130,7 +134,7 @@ final class SubtreeState implements StateSink {
     private PastZnode setAcl(Txn.SetAcl set, PastZnode before) {
         PersistedStat old = before.stat();
         PersistedStat stat = with(old, old.cversion(), set.aversion(), old.pzxid());
-        return put(new PastZnode(before.path(), before.data(), shared(set.acl()), stat));
+        return put(new PastZnode(before.path(), before.data(), set.acl(), stat));
     }
 
     private PastZnode create(TxnHeader header, Txn.Create create) {
@@ -147,7 +151,7 @@ final class SubtreeState implements StateSink {
         }
         long time = header.timeMillis();
         PersistedStat stat = new PersistedStat(zxid, zxid, time, time, 0, 0, 0, owner, zxid);
-        return put(new PastZnode(create.path(), create.data(), shared(create.acl()), stat));
+        return put(new PastZnode(create.path(), create.data(), create.acl(), stat));
     }
 
     private void delete(TxnHeader header, String path) {
@@ -165,10 +169,7 @@ final class SubtreeState implements StateSink {
     private void closeSession(
             TxnHeader header, Txn.CloseSession close, boolean isExact, Consumer<ZnodeChange> listener) {
         Set<String> paths = new TreeSet<>(ephemerals.getOrDefault(header.sessionId(), Set.of()));
-        List<String> listed = close.paths();
-        if (listed != null) {
-            listed.stream().filter(scope::contains).forEach(paths::add);
-        }
+        paths.addAll(Writes.paths(close, scope::contains));
         for (String path : paths) {
             PastZnode before = isExact ? znodes.get(path) : null;
             delete(header, path);
@@ -207,7 +208,12 @@ final class SubtreeState implements StateSink {
         return znode.heapBytes() - (sharedAcls.containsKey(znode.acl()) ? PastZnode.heapBytes(znode.acl()) : 0);
     }
 
-    private PastZnode put(PastZnode znode) {
+    private PastZnode put(PastZnode written) {
+        if (!isNeeded.test(written)) {
+            release(znodes.remove(written.path()));
+            return written;
+        }
+        PastZnode znode = new PastZnode(written.path(), written.data(), shared(written.acl()), written.stat());
         release(znodes.put(znode.path(), znode));
         retain(znode);
         if (znode.isEphemeral()) {

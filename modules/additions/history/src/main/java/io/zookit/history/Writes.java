@@ -11,6 +11,8 @@ import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes log records, and extracts the create, delete, setData and setACL operations that took effect. */
@@ -37,16 +39,26 @@ final class Writes {
     }
 
     static List<Txn> of(Txn txn) {
-        if (txn instanceof Txn.Multi multi) {
-            return multi.isRejected()
-                    ? List.of()
-                    : multi.parts().stream().filter(Writes::isWrite).toList();
+        if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
+            return multi.parts().stream()
+                    .filter(part -> pathOrNull(part) != null)
+                    .toList();
         }
-        return isWrite(txn) ? List.of(txn) : List.of();
+        return pathOrNull(txn) != null ? List.of(txn) : List.of();
     }
 
-    private static boolean isWrite(Txn txn) {
-        return pathOrNull(txn) != null;
+    /** Returns the path of each wanted change, in the order of {@link SubtreeState#apply}. A closeSession without a list has none. */
+    static List<String> paths(Txn txn, Predicate<String> isWanted) {
+        List<String> listed = txn instanceof Txn.CloseSession close ? close.paths() : null;
+        var paths = listed != null
+                ? new TreeSet<>(listed).stream()
+                : of(txn).stream().map(Writes::path);
+        return paths.filter(isWanted).toList();
+    }
+
+    /** Returns whether a transaction closes a session without listing its znodes, because it has too many or the log is old. */
+    static boolean isUnlistedClose(Txn txn) {
+        return txn instanceof Txn.CloseSession close && close.paths() == null;
     }
 
     /** Returns the path of an element of {@link #of}. */

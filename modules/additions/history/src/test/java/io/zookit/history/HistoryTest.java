@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,7 +27,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -251,6 +254,152 @@ final class HistoryTest {
             stepsPerZnode.add(steps.get() / children);
         }
         assertTrue(stepsPerZnode.get(1) < 2 * stepsPerZnode.get(0), stepsPerZnode.toString());
+    }
+
+    /** Returns the fields of each change. The znodes of a closed session are sorted, because their order is unspecified. */
+    private static List<String> fields(List<ZnodeChange> changes) {
+        List<String> lines = new ArrayList<>();
+        int first = 0;
+        for (ZnodeChange change : changes) {
+            if (change.type() != OpCode.CLOSE_SESSION
+                    || change.header().zxid() != changes.get(first).header().zxid()) {
+                lines.subList(first, lines.size()).sort(null);
+                first = lines.size();
+            }
+            lines.add(HistoryFields.of(change, change.diff(9)).toString());
+        }
+        lines.subList(first, lines.size()).sort(null);
+        return lines;
+    }
+
+    private static List<String> fields(HistoryQueries history, String path, @Nullable Moment since) {
+        List<ZnodeChange> changes = new ArrayList<>();
+        history.changes(path, true, since, null, changes::add);
+        return fields(changes);
+    }
+
+    private void writeRandomlyWithGapsAndFuzzySnapshots(Random random) {
+        for (int i = 1; i <= 500; i++) {
+            log.logging = i < 240 || i > 250;
+            writeRandomly(random);
+            if (i == 250) {
+                log.snapshot();
+            } else if (i % 110 == 0) {
+                log.snapshot(log.zxid - 5);
+            } else if (i == 400) {
+                log.beginEpoch();
+            }
+        }
+    }
+
+    @Test
+    void changesDoNotDependOnTheMemoryLimit() {
+        long seed = new Random().nextLong();
+        writeRandomlyWithGapsAndFuzzySnapshots(new Random(seed));
+        QueryLimits small = new QueryLimits(9_000, "", () -> {});
+        History history = log.history(log.indexes(), small);
+        for (String path : List.of("/", "/a")) {
+            for (Moment since : Arrays.asList(null, Moment.ofZxid(Zxid.of(1, 219)))) {
+                assertEquals(fields(log.history(), path, since), fields(history, path, since), "seed " + seed);
+            }
+        }
+        assertEquals(fields(log.history(), "/", null), fields(remote(small, 20_000), "/", null), "seed " + seed);
+        assertEquals(1, Collections.frequency(changes(history, "/"), "gap"), "seed " + seed);
+    }
+
+    @Test
+    void eachPageOfTheNewestChangesEqualsThatOfAWholeReplay() {
+        long seed = new Random().nextLong();
+        Random random = new Random(seed);
+        writeRandomlyWithGapsAndFuzzySnapshots(random);
+        History history = log.history();
+        for (Scope scope : List.of(new Scope("/", true, false), new Scope("/a", false, false))) {
+            Moment since = random.nextBoolean() ? null : Moment.ofZxid(Zxid.of(1, 100));
+            Moment until = null;
+            NewestChanges expected;
+            do {
+                int limit = 1 + random.nextInt(40);
+                expected = new NewestChanges(limit, 1 << 26);
+                history.changes(scope.path(), scope.recursive(), since, until, expected);
+                NewestChanges page = history.newestChanges(scope, since, until, limit, 1 << 26);
+                assertEquals(fields(expected.changes()), fields(page.changes()), "seed " + seed);
+                assertEquals(expected.hasOlder(), page.hasOlder(), "seed " + seed);
+                assertEquals(expected.omittedOfTransaction(), page.omittedOfTransaction(), "seed " + seed);
+                if (page.hasOlder()) {
+                    until = Moment.ofZxid(page.changes().getFirst().header().zxid() - 1);
+                }
+            } while (expected.hasOlder());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"multi", "listed", "unlisted"})
+    void aTransactionBeyondTheMemoryLimitIsReportedInParts(String deletion) {
+        List<String> paths = IntStream.range(0, 120).mapToObj(i -> "/n" + i).toList();
+        log.write(new Txn.Multi(paths.stream()
+                .<Txn>map(path -> log.creation(OpCode.CREATE, path, path.repeat(200), true))
+                .toList()));
+        log.snapshot();
+        log.write(
+                deletion.equals("multi")
+                        ? new Txn.Multi(paths.stream()
+                                .<Txn>map(path -> new Txn.Delete(OpCode.DELETE, path))
+                                .toList())
+                        : new Txn.CloseSession(deletion.equals("listed") ? paths : null));
+        History history = log.history(log.indexes(), new QueryLimits(20_000, "", () -> {}));
+
+        List<String> all = fields(history, "/", null);
+        assertEquals(240, all.size());
+        assertEquals(fields(log.history(), "/", null), all);
+        NewestChanges newest = history.newestChanges(new Scope("/", true, false), null, null, 50, 1 << 26);
+        assertEquals(50, newest.changes().size());
+        assertTrue(all.subList(120, 240).containsAll(fields(newest.changes())));
+        assertEquals(70, newest.omittedOfTransaction());
+        assertTrue(newest.hasOlder());
+    }
+
+    @Test
+    void theNewestChangesOfALargeTreeNeedOnlyTheEndOfTheLog() {
+        for (int i = 0; i < 500; i++) {
+            log.create("/" + i, "old");
+        }
+        for (int i = 0; i < 20_000; i++) {
+            log.set("/0", "busy");
+        }
+        log.snapshot();
+        for (int i = 1; i <= 6; i++) {
+            log.set("/" + i, "new");
+        }
+        AtomicLong steps = new AtomicLong();
+        History history = log.history(log.indexes(), new QueryLimits(4_096, "", steps::incrementAndGet));
+        history.range();
+        steps.set(0);
+
+        NewestChanges newest = history.newestChanges(new Scope("/", true, false), null, null, 5, 1 << 26);
+        assertEquals(
+                List.of("/2", "/3", "/4", "/5", "/6"),
+                newest.changes().stream().map(ZnodeChange::path).toList());
+        assertEquals(
+                List.of("@@ -1,1 +1,1 @@", "-old", "+new"),
+                newest.changes().getFirst().diff(9).lines());
+        assertTrue(steps.get() < 5_000, steps::toString);
+    }
+
+    @Test
+    void theNewestChangesSkipASpanWithoutAReadableSnapshot() throws IOException {
+        long created = log.create("/a", "1");
+        log.logging = false;
+        log.set("/a", "missed");
+        log.snapshot();
+        log.logging = true;
+        log.beginEpoch();
+        log.set("/a", "2");
+        log.set("/a", "3");
+        Files.write(files("", "snapshot.").getLast(), new byte[100]);
+
+        NewestChanges newest = log.history().newestChanges(new Scope("/a", false, false), null, null, 1, 1 << 26);
+        assertEquals(created, newest.changes().getFirst().header().zxid());
+        assertFalse(newest.hasOlder());
     }
 
     @Test
@@ -647,6 +796,7 @@ final class HistoryTest {
         log.create("/a", "x".repeat(10_000));
         History history = log.history(null, new QueryLimits(5_000, "", () -> {}));
         assertFails(HistoryException.Reason.TOO_LARGE, () -> history.read("/a", true, null));
+        assertFails(HistoryException.Reason.TOO_LARGE, () -> changes(history, "/"));
         assertFails(HistoryException.Reason.INVALID, () -> history.read("a/", true, null));
     }
 
