@@ -564,6 +564,11 @@ add_daemon_options() {
   done
   # glibc keeps the memory that the JIT compiler has freed.
   [[ "$OSTYPE" != linux-gnu* ]] || add_default_options -XX:TrimNativeHeapInterval=30000
+  # Two of the JVM's threads would wake five times a second to look for unused monitors and handles. A later Java may lack these options.
+  if [ "${java_release%%.*}" = 25 ]; then
+    java_command+=(-XX:+UnlockDiagnosticVMOptions)
+    add_default_options -XX:AsyncDeflationInterval=10000 -XX:ServiceThreadCleanupInterval=10000
+  fi
 }
 
 # Adds options to java_command that let the heap start small and grow with the load. By default it starts at 1/64 of the machine's memory,
@@ -574,6 +579,10 @@ add_small_heap_options() {
   if [ "${1:-}" = serial ] && [ -z "$user_selects_collector" ]; then
     java_command+=(-XX:+UseSerialGC)
     initial=8
+  elif [ "${java_release%%.*}" = 25 ] && [ "$heap_megabytes" -gt 0 ] && [ "$heap_megabytes" -lt 4000 ]; then
+    # G1's refinement thread wakes 20 times a second, also in an idle process. Without it, the writing threads refine the cards that would
+    # prolong a pause, of which such a heap has few. Java 26 refines in another way.
+    add_default_options -XX:G1ConcRefinementThreads=0
   fi
   if [ -z "$user_initial_heap" ] && [ "$heap_megabytes" -gt "$initial" ] && ! user_sets AlwaysPreTouch; then
     # The smaller minimum lets a server release the heap that its startup has needed.

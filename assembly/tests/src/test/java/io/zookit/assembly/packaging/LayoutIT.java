@@ -138,6 +138,9 @@ class LayoutIT {
         options.remove("-XX:TrimNativeHeapInterval=30000");
         // zkServer.cmd does not start with a small heap.
         options.remove("-XX:MinHeapSize=8m");
+        // zkServer.cmd does not check Java's version, and these options are only for Java 25.
+        options.removeIf(option ->
+                option.matches("-XX:(AsyncDeflationInterval|ServiceThreadCleanupInterval|G1ConcRefinementThreads)=.*"));
         // zkEnv.sh takes this value from a variable.
         options.add("-XX:ErgoHeapSizeLimit=1000m");
         Set<String> onWindows = tuningOptions("zkServer.cmd");

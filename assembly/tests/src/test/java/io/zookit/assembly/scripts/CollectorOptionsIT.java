@@ -145,6 +145,29 @@ class CollectorOptionsIT {
     }
 
     @Test
+    void theJvmsThreadsRarelyWakeUnlessTheUserOrALargeHeapNeedsThem() throws Exception {
+        String refinement = "-XX:G1ConcRefinementThreads=0 ";
+        String flags = flags(Map.of("SERVER_JVMFLAGS", MACHINE + "-Xmx1g"));
+        assertTrue(flags.contains(refinement) && flags.contains("-XX:AsyncDeflationInterval=10000 "), flags);
+        assertFalse(flags(Map.of()).contains(refinement));
+
+        String own = "-XX:G1ConcRefinementThreads=3 -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=7";
+        flags = flags(Map.of("SERVER_JVMFLAGS", MACHINE + "-Xmx1g", "JAVA_TOOL_OPTIONS", own));
+        assertTrue(flags.contains("RefinementThreads=3 ") && flags.contains("DeflationInterval=7 "), flags);
+    }
+
+    @Test
+    void aLaterJavaGetsNoOptionsOfJava25() throws Exception {
+        Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/bash\nexec '" + System.getProperty("java.home") + "/bin/java' \"$@\"\n");
+        assertTrue(java.toFile().setExecutable(true));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"26\"\n");
+        String flags = flags(Map.of("JAVA_HOME", directory.toString(), "SERVER_JVMFLAGS", MACHINE + "-Xmx1g"));
+
+        assertFalse(flags.matches(".*(RefinementThreads=0|DeflationInterval|CleanupInterval).*"), flags);
+    }
+
+    @Test
     void theOptimizingCompilerDoesNotReduceAllocationMerges() throws Exception {
         assertTrue(flags(Map.of()).contains(WORKAROUND));
         assertTrue(gatewayFlags("").contains(WORKAROUND));

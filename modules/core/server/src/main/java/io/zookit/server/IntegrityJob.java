@@ -11,7 +11,6 @@ import io.zookit.server.data.StorageFolders;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storagehost.layout.NeededFiles;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -138,20 +137,19 @@ final class IntegrityJob implements JobRunner.Job {
 
     private void savePositionIfDue() {
         if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
-            repair.savePosition(node.isStandalone());
-            preallocateIfIdle();
+            long zxid = repair.storage().log().lastZxid();
+            repair.savePosition(node.isStandalone() && zxid != zxidAtLastSave);
+            if (zxid == zxidAtLastSave) {
+                preallocate();
+            }
+            zxidAtLastSave = zxid;
             nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
         }
     }
 
-    private void preallocateIfIdle() {
-        TransactionLog log = repair.storage().log();
+    private void preallocate() {
         try {
-            long previousZxid = zxidAtLastSave;
-            zxidAtLastSave = log.lastZxid();
-            if (zxidAtLastSave == previousZxid) {
-                log.preallocate();
-            }
+            repair.storage().log().preallocate();
         } catch (StorageException failure) {
             LOG.error(
                     "Cannot preallocate the transaction log: {}. The next write may stop the server."

@@ -32,6 +32,9 @@ public final class Purger {
     /** The worker lists the directory less often as it grows, so that an idle server's load does not depend on its age. */
     private static final int LOG_FILES_PER_INTERVAL = 100;
 
+    /** Without automatic purges, the worker only notices what another process has deleted, which is not urgent. */
+    private static final int RUNS_TO_SKIP_WITHOUT_PURGES = 5;
+
     /** A single failure is not reported, because another process may have purged the same files. */
     private static final int FAILURES_TO_REPORT = 2;
 
@@ -234,7 +237,8 @@ public final class Purger {
             synchronized (historyStart) {
                 List<Long> logFiles = files.logFiles();
                 metrics.historyStart(historyStart.millis(logFiles));
-                runsToSkip.set(logFiles.size() / LOG_FILES_PER_INTERVAL);
+                int minimum = policy.purges() || logFiles.isEmpty() ? 0 : RUNS_TO_SKIP_WITHOUT_PURGES;
+                runsToSkip.set(Math.max(minimum, logFiles.size() / LOG_FILES_PER_INTERVAL));
             }
         }
     }
