@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Measures the built distribution beside Apache ZooKeeper: compare.sh --help. Needs a JDK 25, Maven and git, and nothing running.
 # What is missing is built or downloaded first; tables go to standard output, progress to standard error.
+# Startup times depend on the class archive, so run bin/zkArchive.sh after you move a distribution.
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)"
@@ -13,11 +14,17 @@ build=no
 help=no
 delays=no
 words=()
+heap=()
 for word in "$@"; do
   case "$word" in
     --build) build=yes ;;
     --help | -h) help=yes ;;
     --delays) delays=yes ;;
+    --latency)
+      # A collection or a page fault of the driver would count as latency, so it gets a large, resident young generation.
+      heap=(-Xms1g -Xmx1g -Xmn768m -XX:+AlwaysPreTouch)
+      words+=("$word")
+      ;;
     *) words+=("$word") ;;
   esac
 done
@@ -39,7 +46,7 @@ if driver_is_old; then
 fi
 java="${JAVA_HOME:+$JAVA_HOME/bin/}java"
 # The class path has the workloads that use Apache's client. They need JDK modules that the driver does not.
-driver=("$java" -cp "$here/target/test-classes:$(cat "$here/target/micro.classpath")" --add-modules ALL-DEFAULT
+driver=("$java" ${heap[@]+"${heap[@]}"} -cp "$here/target/test-classes:$(cat "$here/target/micro.classpath")" --add-modules ALL-DEFAULT
   -Dslf4j.provider=org.slf4j.nop.NOPServiceProvider -Dslf4j.internal.verbosity=ERROR
   -p "$here/target/classes" -m io.zookit.benchmarks/io.zookit.benchmarks.Main)
 if [ "$help" = yes ]; then

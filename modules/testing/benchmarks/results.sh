@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: results.sh [SECTION...]
 #
-# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about an hour on two cores.
+# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about two hours on two cores.
 # It continues after a failure, and then exits with 1. Progress goes to standard error.
 #
 # Needs an otherwise idle Linux machine with 12 GB of memory, etcd on the PATH, and what compare.sh --delays needs; see METHOD.md.
@@ -11,8 +11,8 @@ case "${1:-}" in
 esac
 cd "$(dirname "$0")"
 
-sections=(three-servers java-clients tls delays one-server large-values lone-requests digest-acls migrated-members frozen-leader availability capacity
-  footprint large-trees tools test-server etcd gateway)
+sections=(three-servers latency java-clients tls delays one-server large-values lone-requests digest-acls migrated-members frozen-leader availability
+  capacity footprint large-trees tools test-server etcd gateway)
 for name in "$@"; do
   if [[ " ${sections[*]} " != *" $name "* ]]; then
     echo "There is no section named $name. The sections are: ${sections[*]}" >&2
@@ -50,6 +50,7 @@ measure() {
       ./compare.sh --all --servers zookit,apache,apache-netty \
         --only get-100@3,set-100@3,set-100-1x1@3,sessions@3,curator-lock@3,cold-set-100@3,failover@3,restart@3
       ;;
+    latency) ./compare.sh --latency ;;
     java-clients) ./compare.sh --all --servers zookit,apache --only curator-cache@3,shared-session@3,zookit-session@3 ;;
     tls) ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 ;;
     delays) ./compare.sh --delays | sed -E '/achieved (packet delay|fsync)/,+1d' ;;

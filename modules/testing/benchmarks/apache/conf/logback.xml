@@ -4,7 +4,7 @@
       <pattern>%d %-5level %logger{20} - %msg%n</pattern>
     </encoder>
   </appender>
-  <root level="WARN">
+  <root level="${benchmark.log.level:-WARN}">
     <appender-ref ref="console"/>
   </root>
 </configuration>

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shape the name of the large tree's {@link TreeShape}
  * @param measures the number of rounds of each selected measure of the large tree
  * @param capacity the options of the capacity comparison, or {@code null} in other modes
+ * @param latency the options of the latency trial, or {@code null} in other modes
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
  * @param delayDirectory the directory of {@link InjectedDelays}, or {@code null} in other modes
@@ -43,6 +44,7 @@ record BenchmarkOptions(
         String shape,
         Map<LargeTreeMeasure, Integer> measures,
         @Nullable CapacityOptions capacity,
+        @Nullable LatencyOptions latency,
         Path directory,
         @Nullable Path chart,
         @Nullable Path delayDirectory) {
@@ -69,6 +71,8 @@ record BenchmarkOptions(
               --large              restart, new follower, snapshots, heap and crash recovery with a tree of --znodes and --shape.
                                    List the oldest build last. Keeps the trees in --directory for later runs
               --large-follower     short for --large --only follower
+              --latency            latency of reads, writes and watch events at fixed --rates, on three servers with a tree of --znodes
+                                   and --shape, during snapshots and purges. Keeps the trees in --directory for later runs
               --capacity           the largest load of each kind that three servers carry through a snapshot and a leader change
               --capacity-table     prints the table of --results without measuring
               --growth             CPU time of requests as znodes, children, sessions and watches grow; --chart FILE.svg draws it
@@ -91,21 +95,26 @@ record BenchmarkOptions(
                                    size, and NAME=SIZE tests only that size
               --heaps LIST         the heap sizes of --capacity in MB (256,1024)
               --results FILE       --capacity appends its figures to this file, and prints the table of the whole file
+              --rates LIST         the rates of --latency, in requests per second or in percent of ZooKeeper's capacity (10%,50%)
+              --clients N          the sessions of --latency, each with ten watches (1000)
+              --timeline DIR       --latency writes its slowest intervals there, with the servers' own, GC and safepoint logs
               --rounds N           measurements on each server (3; 5 with --all, --delays and --etcd; 1 with --footprint)
               --seconds N          length of one measurement, such as 0.5 (4; 1 with --all, --delays and --etcd; 20 with
-                                   --large, --footprint, --old-directory and --profile)
-              --warm-up N          longest warm-up of a row in seconds, for --all, --delays, --counts and the profiles; the
-                                   idle time before --footprint measures (30) or --old-directory does (10)
+                                   --large, --footprint, --old-directory and --profile; 60 with --latency)
+              --warm-up N          longest warm-up of a row in seconds, for --all, --delays, --counts, --latency (60) and the
+                                   profiles; the idle time before --footprint measures (30) or --old-directory does (10)
               --servers LIST       zookit, apache, null, zookit-files (the storage of a migrated member), apache-netty (Netty
                                    transport), and names defined below (zookit,apache; with --all also null; with --growth,
-                                   --large and the profiles only zookit). NAME+gateway connects through the gateway of a Zookit server
+                                   --large and the profiles only zookit; with --latency both storage engines and both transports).
+                                   NAME+gateway connects through the gateway of a Zookit server
               --server NAME=CMD    defines a server; {config}, {directory} and {port} are replaced, and CMD must exec the server
               --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
+              --variant NAME="OPTIONS"  defines a server as Zookit with further JVM options
               --set [NAME:]KEY=VALUE    sets a configuration key of all servers, or of the named one; repeatable
               --ports LIST         the loopback client ports for --load
               --pids LIST          the process ids for --load
-              --znodes N           znodes loaded by --growth and --large (1000000)
-              --shape NAME         the tree of --large: flat or clickhouse (flat)
+              --znodes N           znodes loaded by --growth, --large and --latency (1000000)
+              --shape NAME         the tree of --large and --latency: flat or clickhouse (flat)
               --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC; -Xmx1000m with --footprint)
               --directory DIR      parent of the data directories, which selects the disk (target/servers)
               --build              rebuild the distribution
@@ -140,6 +149,7 @@ record BenchmarkOptions(
         COMEBACK,
         GROWTH,
         LARGE,
+        LATENCY,
         CAPACITY,
         CAPACITY_TABLE,
         PROFILE,
@@ -150,6 +160,7 @@ record BenchmarkOptions(
             return switch (this) {
                 case ALL, DELAYS, ETCD -> 1;
                 case LOAD, COMPARE, ENSEMBLE, TLS, GROWTH -> 4;
+                case LATENCY -> 60;
                 default -> 20;
             };
         }
@@ -159,6 +170,15 @@ record BenchmarkOptions(
                 case ALL, DELAYS, ETCD -> 5;
                 case FOOTPRINT -> 1;
                 default -> 3;
+            };
+        }
+
+        String defaultServers() {
+            return switch (this) {
+                case GROWTH, LARGE, PROFILE, ENSEMBLE_PROFILE, TLS_PROFILE -> "zookit";
+                case ALL -> "zookit,apache,null";
+                case LATENCY -> "zookit,zookit-files,apache,apache-netty";
+                default -> "zookit,apache";
             };
         }
 
@@ -182,6 +202,7 @@ record BenchmarkOptions(
         Map<String, String> values = new LinkedHashMap<>();
         List<ServerCommand> further = new ArrayList<>();
         List<String> distributions = new ArrayList<>();
+        List<String> variants = new ArrayList<>();
         List<String> settings = new ArrayList<>();
         for (int index = 0; index < words.size(); index++) {
             String word = words.get(index);
@@ -191,6 +212,8 @@ record BenchmarkOptions(
                 case "--etcd" -> mode = Mode.ETCD;
                 case "--load" -> mode = Mode.LOAD;
                 case "--distribution" -> distributions.add(valueAfter(words, index++));
+                case "--variant" -> variants.add(valueAfter(words, index++));
+                case "--latency" -> mode = Mode.LATENCY;
                 case "--ensemble" -> mode = Mode.ENSEMBLE;
                 case "--tls" -> mode = Mode.TLS;
                 case "--failover" -> mode = Mode.FAILOVER;
@@ -230,6 +253,9 @@ record BenchmarkOptions(
                         "--chart",
                         "--heaps",
                         "--results",
+                        "--rates",
+                        "--clients",
+                        "--timeline",
                         "--java",
                         "--directory",
                         "--zookit-home",
@@ -240,7 +266,7 @@ record BenchmarkOptions(
         }
         List<ServerCommand> servers = mode == Mode.LOAD || mode == Mode.CAPACITY_TABLE
                 ? List.of()
-                : servers(mode, values, further, distributions, java);
+                : servers(mode, values, further, distributions, variants, java);
         for (String setting : settings) {
             servers = withSetting(servers, setting);
         }
@@ -273,6 +299,13 @@ record BenchmarkOptions(
                 isCapacity
                         ? CapacityOptions.parse(
                                 only, values.getOrDefault("--heaps", "256,1024"), values.get("--results"))
+                        : null,
+                mode == Mode.LATENCY
+                        ? LatencyOptions.parse(
+                                number(values, "--clients", 1_000),
+                                values.getOrDefault("--rates", "10%,50%"),
+                                values.get("--timeline"),
+                                servers)
                         : null,
                 Path.of(values.getOrDefault("--directory", "target/servers")),
                 values.containsKey("--chart") ? Path.of(values.get("--chart")) : null,
@@ -331,6 +364,14 @@ record BenchmarkOptions(
         return ServerCommand.zookit(home, java, javaOptions).named(definition.substring(0, split));
     }
 
+    private static ServerCommand variant(String definition, ServerCommand zookit) {
+        int split = definition.indexOf('=');
+        if (split < 1) {
+            throw new IllegalArgumentException("'%s' is not of the form name=options".formatted(definition));
+        }
+        return zookit.named(definition.substring(0, split)).withJavaOptions(List.of(definition.substring(split + 1)));
+    }
+
     private static List<Scenario> scenarios(Mode mode, String only) {
         List<Scenario> scenarios = Scenario.parseAll(only);
         if (mode == Mode.COUNTS
@@ -352,22 +393,22 @@ record BenchmarkOptions(
             Map<String, String> values,
             List<ServerCommand> commands,
             List<String> distributions,
+            List<String> variants,
             JavaProgram java) {
         List<String> javaOptions = new ArrayList<>(
                 List.of(values.getOrDefault("--java", mode == Mode.FOOTPRINT ? DEFAULT_HEAP : JAVA_OPTIONS)
                         .trim()
                         .split(" +", -1)));
-        String standard = mode.isProfile() || mode == Mode.GROWTH || mode == Mode.LARGE
-                ? ServerCommand.ZOOKIT
-                : ServerCommand.ZOOKIT + "," + ServerCommand.APACHE
-                        + (mode == Mode.ALL ? "," + ServerCommand.NULL : "");
         if (mode.isProfile()) {
             javaOptions.addAll(PROFILE_OPTIONS);
         }
         List<ServerCommand> further = new ArrayList<>(commands);
         distributions.forEach(definition -> further.add(distribution(definition, java, javaOptions)));
+        variants.forEach(definition -> further.add(variant(
+                definition, ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions))));
         List<ServerCommand> servers = new ArrayList<>();
-        for (String title : values.getOrDefault("--servers", standard).split(",", -1)) {
+        for (String title :
+                values.getOrDefault("--servers", mode.defaultServers()).split(",", -1)) {
             String name = title.replace(ServerCommand.GATEWAY_SUFFIX, "");
             ServerCommand server = switch (name) {
                 case ServerCommand.ZOOKIT ->

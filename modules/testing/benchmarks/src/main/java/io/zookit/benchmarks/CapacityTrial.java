@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for the largest load of each dimension that each server carries on each heap.
+ * Searches for the largest load of each {@link CapacityDimension} that each server carries on each heap.
  *
  * <p>It grows a load until it fails, and then tests smaller sizes on a new ensemble. The exit code is 1 if no size of
  * some row passed. The servers' last output before a failure stays in {@code --directory}, which can be a RAM disk

@@ -55,6 +55,7 @@ final class Main {
             case TOOLS -> new ToolTrial(options, System.err).run();
             case COMEBACK -> new ReconnectTrial(options, System.err).run();
             case LARGE -> new LargeTreeTrial(options, java, System.err).run();
+            case LATENCY -> new LatencyTrial(options, System.err).run();
             case CAPACITY -> capacity(options);
             case CAPACITY_TABLE ->
                 CapacityTable.read(Objects.requireNonNull(

@@ -23,7 +23,8 @@ import java.util.Map;
  * three members.
  *
  * <p>One thread does everything, so there are no hand-offs: it reads all ready connections, sends the resulting
- * messages, syncs the log once, and sends the messages that waited for the sync.
+ * messages, syncs the log once, and sends the messages that waited for the sync. It handles no requests during a
+ * sync, so it is only approximately a bound for elapsed time.
  *
  * <p>There is no election. Member 1 leads a new ensemble, and the member with the next id succeeds a failed leader. Only
  * the leader listens on its quorum port, which is how the others find it.

@@ -26,6 +26,8 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
     /** Ends the name of a Zookit distribution whose clients connect through its gateway. */
     static final String GATEWAY_SUFFIX = "+gateway";
 
+    private static final String APACHE_MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+
     /** Makes defensive copies. */
     ServerCommand {
         words = List.copyOf(words);
@@ -52,7 +54,7 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
         List<String> words = new ArrayList<>();
         words.add(java.program("java").toString());
         words.addAll(javaOptions);
-        words.addAll(List.of("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", "{config}"));
+        words.addAll(List.of("-cp", classPath, APACHE_MAIN, "{config}"));
         return new ServerCommand(APACHE, words, Map.of());
     }
 
@@ -88,6 +90,20 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
     /** Returns whether the command starts a Zookit distribution. */
     boolean isZookit() {
         return environment.containsKey("SERVER_JVMFLAGS");
+    }
+
+    /** Returns whether the command starts Apache ZooKeeper, with any transport. */
+    boolean isApache() {
+        return words.contains(APACHE_MAIN);
+    }
+
+    /** Returns a copy that logs at the level INFO, and writes its collections and safepoints to a file of its directory. */
+    ServerCommand withLogs(String jvmLog) {
+        ServerCommand logging = withJavaOptions(
+                List.of("-Xlog:async", "-Xlog:gc,safepoint:file={directory}/" + jvmLog + ":time,tags:filecount=0"));
+        return isZookit()
+                ? logging.with(name, "ZOO_LOG4J_PROP", "INFO,CONSOLE")
+                : logging.withJavaOptions(List.of("-Dbenchmark.log.level=INFO"));
     }
 
     /** Returns the command that runs another script of this Zookit distribution in the same environment. */

@@ -33,6 +33,14 @@ final class SummaryTable {
         rows.forEach(row -> row.figures().forEach(figure -> lines.add(new Line(row.title(), figure.label()))));
     }
 
+    /** Returns a copy with the columns of these servers, starting with the one under test. */
+    SummaryTable of(List<String> selected) {
+        SummaryTable copy = new SummaryTable(selected, List.of());
+        copy.lines.addAll(lines);
+        samples.forEach((cell, values) -> copy.samples.put(cell, new ArrayList<>(values)));
+        return copy;
+    }
+
     /** Formats the figures of one round for a progress message. */
     static String describe(SummaryRow row, LoadResult result) {
         return row.figures().stream()

@@ -10,7 +10,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Measures each row of the summary table on each server, in interleaved rounds. */
+/**
+ * Measures each row of the summary table on each server, in interleaved rounds.
+ *
+ * <p>Compare a JIT option in {@code cold-set-100@3}, {@code restart@3} and the warm rows. The scripts' limits on inlining
+ * win in the first row. Higher compilation thresholds are not used: they shorten the restart a little, but lose more in
+ * that row. An AOT cache without training data slows {@code failover@3}.
+ */
 final class SummaryTrial {
     private static final Duration STANDALONE_WARM_UP = Duration.ofSeconds(16);
     private static final Duration ENSEMBLE_WARM_UP = Duration.ofSeconds(24);

@@ -118,6 +118,24 @@ class BenchmarkOptionsTest {
                 Map.of(LargeTreeMeasure.FOLLOWER, 3), parse("--large-follower").measures());
     }
 
+    @Test
+    void theLatencyTrialComparesBothEnginesWithBothTransports() {
+        BenchmarkOptions options = parse("--latency");
+        assertEquals(List.of("zookit", "zookit-files", "apache", "apache-netty"), names(options));
+        assertEquals(
+                List.of(false, false, true, true),
+                options.servers().stream().map(ServerCommand::isApache).toList());
+        assertEquals(LatencyOptions.parse(1_000, "10%,50%", null, options.servers()), options.latency());
+    }
+
+    @Test
+    void aVariantIsZookitWithFurtherJvmOptions() {
+        List<ServerCommand> servers = parse("--java", "-Xmx3g", "--variant", "b=-Da=1 -Db=2", "--servers", "zookit,b")
+                .servers();
+        assertEquals("-Xmx3g", servers.get(0).environment().get("SERVER_JVMFLAGS"));
+        assertEquals("-Xmx3g -Da=1 -Db=2", servers.get(1).environment().get("SERVER_JVMFLAGS"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -140,6 +158,11 @@ class BenchmarkOptionsTest {
                 "--large --shape round",
                 "--large --only heap:0",
                 "--all --only get-in-0",
+                "--variant nameless",
+                "--latency --rates 0%",
+                "--latency --rates 10%,",
+                "--latency --clients 0",
+                "--latency --servers zookit",
                 "--delays",
                 "--delays --delay-directory d --only sync-get",
                 "--delays --delay-directory d --only failover@3",
