@@ -1,6 +1,6 @@
 package io.zookit.config;
 
-import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.Key;
 import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
 import io.zookit.config.keys.MonitoringKey;
@@ -75,8 +75,9 @@ public record ConfigEntry(String key, String value, Origin origin) {
 
     /** A declared key states whether it is a secret. Any other key, such as a plugin's setting, is judged by its name. */
     private static boolean isNameOfSecret(String key) {
-        if (KeyCatalogue.find(key).filter(known -> !known.isPattern()).isPresent()) {
-            return Declarations.has(key, KeyProperty.SECRET);
+        Key known = KeyCatalogue.find(key).orElse(null);
+        if (known != null && !known.isPattern()) {
+            return known.has(KeyProperty.SECRET);
         }
         String name = key.toLowerCase(Locale.ROOT);
         return (name.contains("password") && !name.endsWith("passwordpath"))

@@ -27,20 +27,16 @@ record EffectiveValue(String text, Optional<Problem> problem) {
     }
 
     private static EffectiveValue warning(Object value, ConfigEntry entry, String message) {
-        return new EffectiveValue(value.toString(), Optional.of(Problem.warning(entry, withCause(entry, message))));
+        return new EffectiveValue(
+                value.toString(), Optional.of(Problem.warning(entry, SyntaxHint.explain(message, entry.value()))));
     }
 
     /**
      * Returns the result for a value that must fail startup. The default replaces it so that validation can continue.
      */
     private static EffectiveValue refused(Key key, ConfigEntry entry, String expected) {
-        return new EffectiveValue(key.defaultValue(), Optional.of(Problem.error(entry, withCause(entry, expected))));
-    }
-
-    private static String withCause(ConfigEntry entry, String message) {
-        return SyntaxHint.inValue(entry.value())
-                .map(cause -> message + " " + cause)
-                .orElse(message);
+        return new EffectiveValue(
+                key.defaultValue(), Optional.of(Problem.error(entry, SyntaxHint.explain(expected, entry.value()))));
     }
 
     /** Interprets the value of a key that the server or a plugin uses. */

@@ -65,11 +65,7 @@ final class EnsembleReader {
             }
         } catch (MembershipFormatException malformed) {
             String reason = String.valueOf(malformed.getMessage());
-            problems.add(Problem.error(
-                    entry,
-                    SyntaxHint.inValue(entry.value())
-                            .map(cause -> reason + " " + cause)
-                            .orElse(reason)));
+            problems.add(Problem.error(entry, SyntaxHint.explain(reason, entry.value())));
         }
     }
 

@@ -63,4 +63,9 @@ final class SyntaxHint {
         String line = text.strip();
         return line.matches("[^\\s=:#]*/[^\\s=:#]+") && !line.contains("\n");
     }
+
+    /** Appends the probable cause in a value, if there is one, to the message about that value. */
+    static String explain(String message, String value) {
+        return inValue(value).map(cause -> message + " " + cause).orElse(message);
+    }
 }

@@ -1,7 +1,6 @@
 package io.zookit.config;
 
 import io.zookit.config.keys.BasicKey;
-import io.zookit.config.keys.Declarations;
 import io.zookit.config.keys.DeclaredKey;
 import io.zookit.config.keys.Effect;
 import io.zookit.config.keys.Key;
@@ -69,8 +68,8 @@ final class UnusedKeys {
 
     private static Problem ignored(ConfigEntry entry, Key key) {
         String text = "accepted, has no effect here, because " + key.reason() + ".";
-        boolean hasConsequences = Declarations.has(key.name(), KeyProperty.CONSEQUENTIAL)
-                && !entry.value().equalsIgnoreCase(key.defaultValue());
+        boolean hasConsequences =
+                key.has(KeyProperty.CONSEQUENTIAL) && !entry.value().equalsIgnoreCase(key.defaultValue());
         return hasConsequences ? Problem.warning(entry, text) : Problem.note(entry, text);
     }
 

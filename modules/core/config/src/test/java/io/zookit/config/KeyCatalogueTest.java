@@ -3,7 +3,6 @@ package io.zookit.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.config.keys.Declarations;
 import io.zookit.config.keys.Effect;
 import io.zookit.config.keys.Key;
 import io.zookit.config.keys.KeyCatalogue;
@@ -102,7 +101,7 @@ class KeyCatalogueTest {
     void passwordsAndTheirDigestsAreDeclaredSecret() {
         for (Key key : all()) {
             boolean secret = key.name().matches("(?i).*(password|superDigest|secret|token|credentials)");
-            assertEquals(secret, Declarations.has(key.name(), KeyProperty.SECRET), key.name());
+            assertEquals(secret, KeyCatalogue.has(key.name(), KeyProperty.SECRET), key.name());
         }
     }
 

@@ -4,21 +4,18 @@ import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Problem;
 import io.zookit.config.keys.BasicKey;
-import io.zookit.config.keys.Declarations;
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
+import io.zookit.wire.PropertiesText;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The keys in which a configuration file differs from the configuration of a running server. */
 final class ConfigChanges {
-    /** The keys that the server itself rewrites when the membership changes. */
-    private static final Pattern MEMBERSHIP =
-            Pattern.compile("(server|group|weight)\\.[0-9]+|dynamicConfigFile|peerType");
 
     private final Config running;
     private final Config read;
@@ -39,7 +36,7 @@ final class ConfigChanges {
     private boolean isManagedByReconfiguration(String key) {
         return running.reconfigEnabled()
                 && EnsembleKey.DYNAMIC_CONFIG_FILE.isSet(read)
-                && MEMBERSHIP.matcher(key).matches();
+                && PropertiesText.isMembershipKey(key);
     }
 
     /** A reconfiguration moves {@code clientPort} and {@code clientPortAddress} into the server line, with the same values. */
@@ -50,7 +47,7 @@ final class ConfigChanges {
 
     /** Returns whether a key is a limit that the pipeline can change while it runs. */
     static boolean isReloadableLimit(String key) {
-        return Declarations.has(key, KeyProperty.RELOADABLE);
+        return KeyCatalogue.has(key, KeyProperty.RELOADABLE);
     }
 
     /** Returns the value in effect, which may be a default or come from a server line. */

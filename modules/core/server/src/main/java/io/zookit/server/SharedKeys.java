@@ -3,9 +3,9 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.keys.BasicKey;
-import io.zookit.config.keys.Declaration;
-import io.zookit.config.keys.Declarations;
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
 import io.zookit.config.keys.SecurityKey;
 import io.zookit.config.keys.ValueText;
@@ -51,8 +51,8 @@ final class SharedKeys {
         values.put(BasicKey.PLUGIN_PROTOCOL.key(), set(enabledProtocols(config, plugins)));
         values.put(SecurityKey.SESSION_SECRET_FILE.key(), passwords.fingerprints());
         // The remaining shared keys are booleans.
-        for (Declaration shared : Declarations.with(KeyProperty.SHARED)) {
-            values.computeIfAbsent(shared.key().name(), key -> List.of(Boolean.toString(config.flag(key))));
+        for (Key shared : KeyCatalogue.with(KeyProperty.SHARED)) {
+            values.computeIfAbsent(shared.name(), key -> List.of(Boolean.toString(config.flag(key))));
         }
         return values;
     }

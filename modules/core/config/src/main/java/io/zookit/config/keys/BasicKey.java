@@ -1,8 +1,5 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.bare;
-import static io.zookit.config.keys.Declaration.file;
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.ADDRESS;
 import static io.zookit.config.keys.Forms.ANY_COUNT;
 import static io.zookit.config.keys.Forms.BYTES;
@@ -16,6 +13,9 @@ import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.TEXT;
 import static io.zookit.config.keys.Forms.range;
 import static io.zookit.config.keys.Forms.textOf;
+import static io.zookit.config.keys.Key.bare;
+import static io.zookit.config.keys.Key.file;
+import static io.zookit.config.keys.Key.prefixed;
 import static io.zookit.config.keys.KeyProperty.BLOCKING;
 import static io.zookit.config.keys.KeyProperty.COMMON;
 import static io.zookit.config.keys.KeyProperty.CONSEQUENTIAL;

@@ -9,20 +9,20 @@ import java.util.Optional;
  * <p>If {@code Config} has an accessor for the key, use that: it also applies the key's rules, such as a minimum.
  */
 public sealed class DeclaredKey {
-    private final Declaration declaration;
+    private final Key declaration;
 
-    DeclaredKey(Declaration declaration) {
+    DeclaredKey(Key declaration) {
         this.declaration = declaration;
     }
 
     /** Returns the key as spelled in the file. */
     public String key() {
-        return declaration.key().name();
+        return declaration.name();
     }
 
     /** Returns the default as text, which is empty if there is none. */
     public String defaultValue() {
-        return declaration.key().defaultValue();
+        return declaration.defaultValue();
     }
 
     /** Returns whether a name is that of this key, or starts with its prefix if it is a pattern. */
@@ -47,7 +47,7 @@ public sealed class DeclaredKey {
 
     /** A boolean key. */
     public static final class FlagKey extends DeclaredKey {
-        FlagKey(Declaration declaration) {
+        FlagKey(Key declaration) {
             super(declaration);
         }
 
@@ -59,7 +59,7 @@ public sealed class DeclaredKey {
 
     /** An integer key. */
     public static final class NumberKey extends DeclaredKey {
-        NumberKey(Declaration declaration) {
+        NumberKey(Key declaration) {
             super(declaration);
         }
 
@@ -76,7 +76,7 @@ public sealed class DeclaredKey {
 
     /** A floating-point key. */
     public static final class DecimalKey extends DeclaredKey {
-        DecimalKey(Declaration declaration) {
+        DecimalKey(Key declaration) {
             super(declaration);
         }
 

@@ -1,8 +1,5 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.bare;
-import static io.zookit.config.keys.Declaration.file;
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.BYTES;
 import static io.zookit.config.keys.Forms.COUNT;
 import static io.zookit.config.keys.Forms.DURATION;
@@ -15,6 +12,9 @@ import static io.zookit.config.keys.Forms.TICKS;
 import static io.zookit.config.keys.Forms.range;
 import static io.zookit.config.keys.Forms.textOf;
 import static io.zookit.config.keys.Forms.words;
+import static io.zookit.config.keys.Key.bare;
+import static io.zookit.config.keys.Key.file;
+import static io.zookit.config.keys.Key.prefixed;
 import static io.zookit.config.keys.KeyProperty.BLOCKING;
 import static io.zookit.config.keys.KeyProperty.COMMON;
 import static io.zookit.config.keys.KeyProperty.CONSEQUENTIAL;
@@ -195,10 +195,10 @@ public final class EnsembleKey {
                         .ignored(MEMBERS_DO_WITHOUT),
                 "Keeps forwarded requests out of a follower's commit processor.");
         KEYS.add(
-                prefixed("forceSnapshotSync", SWITCH, false).ignored(Declaration.FOR_TESTS),
+                prefixed("forceSnapshotSync", SWITCH, false).ignored(Key.FOR_TESTS),
                 "Always synchronizes learners with a snapshot.");
         KEYS.add(
-                prefixed("test.allowDiscontinuousProposals", SWITCH, false).ignored(Declaration.FOR_TESTS),
+                prefixed("test.allowDiscontinuousProposals", SWITCH, false).ignored(Key.FOR_TESTS),
                 "Accepts gaps between proposals.");
         KEYS.add(
                 prefixed("messageTracker.Enabled", SWITCH, false).ignored(MEMBERS_DO_WITHOUT),

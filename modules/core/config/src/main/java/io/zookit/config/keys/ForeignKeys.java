@@ -1,7 +1,7 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.TEXT;
+import static io.zookit.config.keys.Key.prefixed;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +11,7 @@ public final class ForeignKeys {
     private static final String FOR_CLIENTS = "only clients read it";
     private static final String FOR_SCRIPTS = "only start scripts and the logging configuration read it";
 
-    public static final List<Declaration> CLIENT_KEYS = List.of(
+    public static final List<Key> CLIENT_KEYS = List.of(
             client("clientCnxnSocket", "The network implementation of the client."),
             client("client.secure", "Makes the client use TLS."),
             client("client.chroot", "The chroot path of the client."),
@@ -23,7 +23,7 @@ public final class ForeignKeys {
             client("sasl.clientconfig", "The JAAS section of the client."),
             client("server.principal", "The Kerberos principal of the server."),
             client("server.realm", "The Kerberos realm of the server."));
-    private static final List<Declaration> SCRIPT_KEYS = List.of(
+    private static final List<Key> SCRIPT_KEYS = List.of(
             script("log.dir"),
             script("log.file"),
             script("log.threshold"),
@@ -35,16 +35,16 @@ public final class ForeignKeys {
             script("auditlog.threshold"),
             script("audit.logger"));
 
-    public static final List<Declaration> KEYS =
+    public static final List<Key> KEYS =
             Stream.concat(CLIENT_KEYS.stream(), SCRIPT_KEYS.stream()).toList();
 
     private ForeignKeys() {}
 
-    private static Declaration client(String name, String meaning) {
+    private static Key client(String name, String meaning) {
         return prefixed(name, TEXT, "").ignored(FOR_CLIENTS).describedAs(meaning);
     }
 
-    private static Declaration script(String name) {
+    private static Key script(String name) {
         return prefixed(name, TEXT, "").ignored(FOR_SCRIPTS).describedAs("A logging setting.");
     }
 }

@@ -55,6 +55,16 @@ public final class KeyCatalogue {
         return Optional.empty();
     }
 
+    /** Returns the keys that have a property. */
+    public static List<Key> with(KeyProperty property) {
+        return BY_NAME.values().stream().filter(key -> key.has(property)).toList();
+    }
+
+    /** Returns whether a name matches a key that has a property. */
+    public static boolean has(String name, KeyProperty property) {
+        return with(property).stream().anyMatch(key -> key.matches(name));
+    }
+
     /** Returns the names of all keys except patterns, as candidates for spelling suggestions. */
     public static Collection<String> names() {
         return BY_NAME.values().stream()
@@ -65,7 +75,7 @@ public final class KeyCatalogue {
 
     /** Returns the names of the keys that only clients read, without the prefix {@code zookeeper.}. */
     public static Collection<String> clientNames() {
-        return ForeignKeys.CLIENT_KEYS.stream().map(each -> each.key().name()).toList();
+        return ForeignKeys.CLIENT_KEYS.stream().map(Key::name).toList();
     }
 
     /**
@@ -86,14 +96,22 @@ public final class KeyCatalogue {
      * properties.
      */
     public static boolean isForeign(Key key) {
-        return ForeignKeys.KEYS.stream().anyMatch(each -> each.key() == key);
+        return ForeignKeys.KEYS.stream().anyMatch(each -> each == key);
     }
 
     private static Map<String, List<Key>> groupsInOrder() {
         Map<String, List<Key>> groups = new LinkedHashMap<>();
-        Declarations.groups()
-                .forEach((title, group) ->
-                        groups.put(title, group.stream().map(Declaration::key).toList()));
+        for (KeyGroup group : List.of(
+                BasicKey.KEYS,
+                StorageKey.KEYS,
+                NetworkKey.KEYS,
+                EnsembleKey.KEYS,
+                SecurityKey.KEYS,
+                PeerSecurityKey.KEYS,
+                MonitoringKey.KEYS)) {
+            groups.put(group.title(), List.copyOf(group.keys()));
+        }
+        groups.put("For clients and scripts", ForeignKeys.KEYS);
         return Collections.unmodifiableMap(groups);
     }
 

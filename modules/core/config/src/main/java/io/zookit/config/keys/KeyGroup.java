@@ -7,30 +7,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One section of the configuration reference. Only the initializer of the class with its constants adds keys. */
-record KeyGroup(String title, List<Declaration> declarations) {
+record KeyGroup(String title, List<Key> keys) {
     KeyGroup(String title) {
         this(title, new ArrayList<>());
     }
 
-    FlagKey flag(Declaration declaration, String meaning) {
+    FlagKey flag(Key declaration, String meaning) {
         return new FlagKey(add(declaration, meaning));
     }
 
-    NumberKey number(Declaration declaration, String meaning) {
+    NumberKey number(Key declaration, String meaning) {
         return new NumberKey(add(declaration, meaning));
     }
 
-    DecimalKey decimal(Declaration declaration, String meaning) {
+    DecimalKey decimal(Key declaration, String meaning) {
         return new DecimalKey(add(declaration, meaning));
     }
 
-    DeclaredKey text(Declaration declaration, String meaning) {
+    DeclaredKey text(Key declaration, String meaning) {
         return new DeclaredKey(add(declaration, meaning));
     }
 
-    Declaration add(Declaration declaration, String meaning) {
-        Declaration described = declaration.describedAs(meaning);
-        declarations.add(described);
+    Key add(Key declaration, String meaning) {
+        Key described = declaration.describedAs(meaning);
+        keys.add(described);
         return described;
     }
 }

@@ -1,7 +1,5 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.file;
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.ADDRESS;
 import static io.zookit.config.keys.Forms.CLASS;
 import static io.zookit.config.keys.Forms.COUNT;
@@ -13,6 +11,8 @@ import static io.zookit.config.keys.Forms.PORT;
 import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.TEXT;
 import static io.zookit.config.keys.Forms.words;
+import static io.zookit.config.keys.Key.file;
+import static io.zookit.config.keys.Key.prefixed;
 import static io.zookit.config.keys.KeyProperty.COMMON;
 import static io.zookit.config.keys.KeyProperty.OWN;
 
@@ -82,7 +82,7 @@ public final class MonitoringKey {
             "The HTTPS port of the Prometheus endpoint. If it equals the HTTP port, that port accepts both protocols.");
 
     static {
-        KEYS.declarations().addAll(new TlsPortKeys("metricsProvider.ssl.", Spelling.FILE).stores());
+        KEYS.keys().addAll(new TlsPortKeys("metricsProvider.ssl.", Spelling.FILE).stores());
     }
 
     public static final FlagKey METRICS_PROVIDER_SSL_NEED_CLIENT_AUTH = KEYS.flag(

@@ -1,7 +1,5 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.file;
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.BYTES;
 import static io.zookit.config.keys.Forms.CLASS;
 import static io.zookit.config.keys.Forms.COUNT;
@@ -11,6 +9,8 @@ import static io.zookit.config.keys.Forms.PART;
 import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.range;
 import static io.zookit.config.keys.Forms.textOf;
+import static io.zookit.config.keys.Key.file;
+import static io.zookit.config.keys.Key.prefixed;
 import static io.zookit.config.keys.KeyProperty.COMMON;
 import static io.zookit.config.keys.KeyProperty.OWN;
 import static io.zookit.config.keys.KeyProperty.RELOADABLE;

@@ -1,9 +1,9 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.file;
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.TEXT;
+import static io.zookit.config.keys.Key.file;
+import static io.zookit.config.keys.Key.prefixed;
 
 import io.zookit.config.keys.DeclaredKey.FlagKey;
 
@@ -25,7 +25,7 @@ public final class PeerSecurityKey {
             "Reloads changed quorum key stores and trust stores without a restart.");
 
     static {
-        KEYS.declarations().addAll(new TlsPortKeys("ssl.quorum.", Spelling.PREFIXED).all());
+        KEYS.keys().addAll(new TlsPortKeys("ssl.quorum.", Spelling.PREFIXED).all());
     }
 
     public static final DeclaredKey SSL_QUORUM_PROTOCOL = KEYS.text(

@@ -1,8 +1,5 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.bare;
-import static io.zookit.config.keys.Declaration.file;
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.CLASS;
 import static io.zookit.config.keys.Forms.COUNT;
 import static io.zookit.config.keys.Forms.MILLIS;
@@ -12,6 +9,9 @@ import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.TEXT;
 import static io.zookit.config.keys.Forms.textOf;
 import static io.zookit.config.keys.Forms.words;
+import static io.zookit.config.keys.Key.bare;
+import static io.zookit.config.keys.Key.file;
+import static io.zookit.config.keys.Key.prefixed;
 import static io.zookit.config.keys.KeyProperty.BLOCKING;
 import static io.zookit.config.keys.KeyProperty.OWN;
 import static io.zookit.config.keys.KeyProperty.RELOADABLE;
@@ -131,7 +131,7 @@ public final class SecurityKey {
             "Reloads changed key stores and trust stores of the client port without a restart.");
 
     static {
-        KEYS.declarations().addAll(new TlsPortKeys("ssl.", Spelling.PREFIXED).all());
+        KEYS.keys().addAll(new TlsPortKeys("ssl.", Spelling.PREFIXED).all());
     }
 
     public static final DeclaredKey SSL_PROTOCOL = KEYS.text(

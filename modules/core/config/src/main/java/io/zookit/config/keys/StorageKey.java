@@ -1,6 +1,5 @@
 package io.zookit.config.keys;
 
-import static io.zookit.config.keys.Declaration.prefixed;
 import static io.zookit.config.keys.Forms.ANY_COUNT;
 import static io.zookit.config.keys.Forms.BYTES;
 import static io.zookit.config.keys.Forms.COUNT;
@@ -10,6 +9,7 @@ import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.range;
 import static io.zookit.config.keys.Forms.textOf;
 import static io.zookit.config.keys.Forms.words;
+import static io.zookit.config.keys.Key.prefixed;
 import static io.zookit.config.keys.KeyProperty.OWN;
 
 import io.zookit.config.keys.DeclaredKey.FlagKey;
@@ -111,7 +111,7 @@ public final class StorageKey {
         KEYS.add(
                 prefixed("serializeLastProcessedZxid.enabled", SWITCH, true).ignored("it is always recorded"),
                 "Records the last zxid in each snapshot.");
-        KEYS.add(prefixed("testingonly.initialZxid", BYTES, -1).ignored(Declaration.FOR_TESTS), "The first zxid.");
+        KEYS.add(prefixed("testingonly.initialZxid", BYTES, -1).ignored(Key.FOR_TESTS), "The first zxid.");
     }
 
     private StorageKey() {}

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The TLS keys that several ports have, each under its own prefix. */
 record TlsPortKeys(String prefix, Spelling spelling) {
     /** Returns the keys of the client, quorum and metrics ports. */
-    List<Declaration> stores() {
+    List<Key> stores() {
         return List.of(
                 key(
                         "keyStore.location",
@@ -45,11 +45,11 @@ record TlsPortKeys(String prefix, Spelling spelling) {
     }
 
     /** Returns all keys of the client port or of the quorum ports. */
-    List<Declaration> all() {
+    List<Key> all() {
         return Stream.concat(stores().stream(), handshakes().stream()).toList();
     }
 
-    private List<Declaration> handshakes() {
+    private List<Key> handshakes() {
         return List.of(
                 key(
                         "client.keyStore.location",
@@ -91,9 +91,8 @@ record TlsPortKeys(String prefix, Spelling spelling) {
                         "The time to wait for the first bytes of a new connection on a port that accepts TLS."));
     }
 
-    private Declaration key(
-            String name, ValueForm form, Object defaultValue, String meaning, KeyProperty... properties) {
-        return Declaration.of(spelling, prefix + name, form, defaultValue, properties)
+    private Key key(String name, ValueForm form, Object defaultValue, String meaning, KeyProperty... properties) {
+        return Key.of(spelling, prefix + name, form, defaultValue, properties)
                 .ofPlugin()
                 .describedAs(meaning);
     }

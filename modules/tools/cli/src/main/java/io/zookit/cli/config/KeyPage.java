@@ -1,6 +1,5 @@
 package io.zookit.cli.config;
 
-import io.zookit.config.keys.Declarations;
 import io.zookit.config.keys.Effect;
 import io.zookit.config.keys.Key;
 import io.zookit.config.keys.KeyCatalogue;
@@ -69,10 +68,10 @@ final class KeyPage {
 
     private void addCommon() {
         page.append("\n## Common settings\n\nMost installations set only these keys.\n\n");
-        Declarations.groups().forEach((title, keys) -> {
+        KeyCatalogue.groups().forEach((title, keys) -> {
             List<String> common = keys.stream()
-                    .filter(each -> each.properties().contains(KeyProperty.COMMON))
-                    .map(each -> each.key().name())
+                    .filter(each -> each.has(KeyProperty.COMMON))
+                    .map(Key::name)
                     .toList();
             if (!common.isEmpty()) {
                 String anchor = title.toLowerCase(Locale.ROOT).replace(' ', '-');

@@ -4,7 +4,7 @@ import io.zookit.cli.common.Timestamps;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Problem;
-import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
 import io.zookit.config.keys.NetworkKey;
 import io.zookit.model.Escapes;
@@ -118,7 +118,7 @@ final class ShadowReport {
 
     private static boolean blocksMigration(Config production, Problem warning) {
         return production.entries().stream()
-                .filter(entry -> Declarations.has(entry.key(), KeyProperty.BLOCKING))
+                .filter(entry -> KeyCatalogue.has(entry.key(), KeyProperty.BLOCKING))
                 .filter(entry ->
                         !entry.value().isEmpty() && !production.meaning(entry).equalsIgnoreCase("false"))
                 .anyMatch(warning::isAbout);
