@@ -103,14 +103,14 @@ final class ImportFile {
             public SavedZnode next() {
                 SubtreeEntry entry = entries.next();
                 return SavedZnode.persistent(
-                        SubtreeEntry.resolve(top, entry.relativePath()), entry.data(), entry.acl(), entry.counter());
+                        ZnodePath.resolve(top, entry.relativePath()), entry.data(), entry.acl(), entry.counter());
             }
         };
     }
 
     /** Returns the number of the line that defines a target path. */
     long lineOf(String path) {
-        return validated().lineOf(SubtreeEntry.relativize(top, path));
+        return validated().lineOf(ZnodePath.relativize(top, path));
     }
 
     private synchronized ExportReader validated() {
@@ -147,7 +147,7 @@ final class ImportFile {
     }
 
     private @Nullable String problem(SubtreeEntry entry) {
-        if (Znodes.isSystem(SubtreeEntry.resolve(top, entry.relativePath()))) {
+        if (Znodes.isSystem(ZnodePath.resolve(top, entry.relativePath()))) {
             return "would write to " + ZnodePath.ZOOKEEPER + ", which belongs to the server";
         }
         if (withAcl && entry.acl().isEmpty()) {

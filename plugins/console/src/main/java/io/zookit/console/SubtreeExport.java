@@ -119,7 +119,7 @@ final class SubtreeExport implements Traversal {
         List<Acl> entries =
                 znodes.check(acl, ZnodeRequest.read(OpCode.GET_ACL, path)).readAcls();
         text.append(writer.line(
-                new SubtreeEntry(SubtreeEntry.relativize(top, path), data, entries, SequenceNumbers.counter(stat))));
+                new SubtreeEntry(ZnodePath.relativize(top, path), data, entries, SequenceNumbers.counter(stat))));
         exported++;
         masked += entries.stream().anyMatch(SavedZnode::isMasked) ? 1 : 0;
         return stat.numChildren() > 0;

@@ -51,7 +51,7 @@ public final class RestorePaths {
 
     /** Returns whether a path is {@link #ROOT} or below it. Tools must not copy znodes to such a path. */
     public static boolean isReserved(String path) {
-        return path.startsWith(ROOT) && (path.length() == ROOT.length() || path.charAt(ROOT.length()) == '/');
+        return ZnodePath.isWithin(path, ROOT);
     }
 
     /** Returns the reserved path that addresses a znode under one of the prefixes. */

@@ -94,4 +94,20 @@ public final class ZnodePath {
         return path.startsWith(top)
                 && (path.length() == top.length() || top.length() == 1 || path.charAt(top.length()) == '/');
     }
+
+    /** Returns a path that is {@linkplain #isWithin within} a subtree, relative to its top. The top itself becomes {@code /}. */
+    public static String relativize(String top, String path) {
+        if (path.equals(top)) {
+            return ROOT;
+        }
+        return top.equals(ROOT) ? path : path.substring(top.length());
+    }
+
+    /** Returns the path that a relative path has in a subtree. This is the inverse of {@link #relativize}. */
+    public static String resolve(String top, String relativePath) {
+        if (relativePath.equals(ROOT)) {
+            return top;
+        }
+        return top.equals(ROOT) ? relativePath : top + relativePath;
+    }
 }

@@ -55,4 +55,13 @@ class ZnodePathTest {
         assertFalse(ZnodePath.isReserved("/zookeeper/config/x"));
         assertFalse(ZnodePath.isReserved("/zookeepers"));
     }
+
+    @Test
+    void resolveIsTheInverseOfRelativize() {
+        for (String[] row :
+                new String[][] {{"/", "/", "/"}, {"/", "/a/b", "/a/b"}, {"/a", "/a", "/"}, {"/a", "/a/b", "/b"}}) {
+            assertEquals(row[2], ZnodePath.relativize(row[0], row[1]));
+            assertEquals(row[1], ZnodePath.resolve(row[0], row[2]));
+        }
+    }
 }

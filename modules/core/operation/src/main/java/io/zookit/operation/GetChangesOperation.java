@@ -95,7 +95,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
 
         boolean take(RecentChanges.Change change) {
             scanned++;
-            if (isWatched(change.path())) {
+            if (ZnodePath.isWithin(change.path(), path)) {
                 if (context.allows(change.path(), change.acl(), Permissions.READ)) {
                     matches.add(change);
                     characters += change.path().length();
@@ -104,12 +104,6 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
                 }
             }
             return scanned < SCANNED_MAX && characters < PATH_CHARACTERS_MAX;
-        }
-
-        private boolean isWatched(String changed) {
-            return path.equals(ZnodePath.ROOT)
-                    || (changed.startsWith(path)
-                            && (changed.length() == path.length() || changed.charAt(path.length()) == '/'));
         }
     }
 }

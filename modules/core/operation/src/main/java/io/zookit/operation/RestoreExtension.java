@@ -92,13 +92,7 @@ final class RestoreExtension {
 
     /** Returns the real path that follows a reserved prefix, or {@code null} if the path is not below the prefix. */
     private static @Nullable String stripPrefix(String prefix, @Nullable String path) {
-        if (path == null || !path.startsWith(prefix)) {
-            return null;
-        }
-        if (path.length() == prefix.length()) {
-            return ZnodePath.ROOT;
-        }
-        return path.charAt(prefix.length()) == '/' ? path.substring(prefix.length()) : null;
+        return path != null && ZnodePath.isWithin(path, prefix) ? ZnodePath.relativize(prefix, path) : null;
     }
 
     /** Returns the number in a request's data, or a negative value if there is no valid one. */

@@ -1,7 +1,6 @@
 package io.zookit.export;
 
 import io.zookit.model.Acl;
-import io.zookit.model.ZnodePath;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +19,6 @@ public record SubtreeEntry(String relativePath, byte @Nullable [] data, List<Acl
     public static int compareInTreeOrder(String one, String other) {
         // The slash sorts before every other character, so that children directly follow their parent.
         return one.replace('/', '\0').compareTo(other.replace('/', '\0'));
-    }
-
-    /** Returns the path of a znode relative to the top of its subtree. */
-    public static String relativize(String top, String path) {
-        if (path.equals(top)) {
-            return ZnodePath.ROOT;
-        }
-        return top.equals(ZnodePath.ROOT) ? path : path.substring(top.length());
-    }
-
-    /** Returns the path that a relative path has in a subtree. */
-    public static String resolve(String top, String relativePath) {
-        if (relativePath.equals(ZnodePath.ROOT)) {
-            return top;
-        }
-        return top.equals(ZnodePath.ROOT) ? relativePath : top + relativePath;
     }
 
     public boolean hasSameContent(SubtreeEntry other, boolean withAcl) {

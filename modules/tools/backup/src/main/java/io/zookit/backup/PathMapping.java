@@ -62,11 +62,7 @@ record PathMapping(String savedRoot, String targetRoot, String selectedRoot, boo
     }
 
     private String toTargetPath(String path) {
-        if (path.equals(savedRoot)) {
-            return targetRoot;
-        }
-        String below = savedRoot.equals(ZnodePath.ROOT) ? path : path.substring(savedRoot.length());
-        return targetRoot.equals(ZnodePath.ROOT) ? below : targetRoot + below;
+        return ZnodePath.resolve(targetRoot, ZnodePath.relativize(savedRoot, path));
     }
 
     /** Returns the target path of the restored subtree's root. */

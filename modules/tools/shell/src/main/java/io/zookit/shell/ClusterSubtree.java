@@ -119,7 +119,7 @@ final class ClusterSubtree implements Subtree {
 
     @Override
     public String origin(String relativePath) {
-        return SubtreeEntry.resolve(top, relativePath);
+        return ZnodePath.resolve(top, relativePath);
     }
 
     ZnodeSession session() {
@@ -162,7 +162,7 @@ final class ClusterSubtree implements Subtree {
     /** Returns an entry of another subtree at its path in this one. */
     SavedZnode placed(SubtreeEntry entry) {
         return SavedZnode.persistent(
-                SubtreeEntry.resolve(top, entry.relativePath()), entry.data(), entry.acl(), entry.counter());
+                ZnodePath.resolve(top, entry.relativePath()), entry.data(), entry.acl(), entry.counter());
     }
 
     /** Waits for a stat, and returns {@code null} if the znode does not exist. */
@@ -209,7 +209,7 @@ final class ClusterSubtree implements Subtree {
                 } else if (!isSystemZnode && node.stat() != null) {
                     nextStat = node.stat();
                     next = new SubtreeEntry(
-                            SubtreeEntry.relativize(top, node.path()),
+                            ZnodePath.relativize(top, node.path()),
                             node.data(),
                             node.acl(),
                             SequenceNumbers.counter(node.stat()));

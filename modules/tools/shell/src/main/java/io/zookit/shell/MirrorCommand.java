@@ -1,6 +1,5 @@
 package io.zookit.shell;
 
-import io.zookit.export.SubtreeEntry;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.shell.SubtreeComparison.Kind;
@@ -77,7 +76,7 @@ final class MirrorCommand extends TransferCommand {
             throw CommandException.failed(ErrorMessages.of(ErrorCode.NO_NODE, top));
         }
         CounterAdvance.Preview counters = (path, before, after) -> printer.printCounter(
-                ZnodePath.isWithin(path, top) ? SubtreeEntry.relativize(top, path) : "/..", before, after);
+                ZnodePath.isWithin(path, top) ? ZnodePath.relativize(top, path) : "/..", before, after);
         Transfer transfer = new Transfer(from, to, true, !withoutAcl, new Report(), counters);
         transfer.copy(true);
         transfer.finish();
