@@ -4,6 +4,7 @@ import io.zookit.memberstatus.MemberStatus;
 import io.zookit.memberstatus.WaitMessage;
 import io.zookit.model.Id;
 import io.zookit.monitoring.admin.AdminCommand;
+import io.zookit.monitoring.admin.AdminCommand.Need;
 import io.zookit.monitoring.admin.AdminCommands;
 import io.zookit.monitoring.admin.ChunkedResult;
 import io.zookit.monitoring.admin.CommandContext;
@@ -190,8 +191,9 @@ public final class Inspection {
         // Collect the slow inputs on the calling thread, so that the state thread only builds the response.
         ProcessFacts process = processFacts(command);
         RuntimeFacts collected =
-                command.needsRuntimeFacts() ? runtime.facts(command.needsSizes()) : RuntimeFacts.NOT_COLLECTED;
-        List<ObserverFacts> observed = command.needsObservers() ? queryObservers(command.resetsObservers()) : List.of();
+                command.needs(Need.MACHINE) ? runtime.facts(command.needs(Need.SIZES)) : RuntimeFacts.NOT_COLLECTED;
+        List<ObserverFacts> observed =
+                command.needs(Need.OBSERVERS) ? queryObservers(command.needs(Need.OBSERVERS_RESET)) : List.of();
         CommandAnswer partial = callWithEnsembleFacts(ensembleFacts -> command.answer(new CommandContext(
                 facts,
                 collected.with(ensembleFacts),
@@ -207,8 +209,8 @@ public final class Inspection {
     private ProcessFacts processFacts(AdminCommand command) {
         InetSocketAddress address = clients.get();
         return new ProcessFacts(
-                command.needsSettings() ? runtime.startConfiguration() : "",
-                command.needsSettings() ? runtime.properties() : Map.of(),
+                command.needs(Need.SETTINGS) ? runtime.startConfiguration() : "",
+                command.needs(Need.SETTINGS) ? runtime.properties() : Map.of(),
                 address.getPort() == 0 ? "" : address.getHostString() + ":" + address.getPort(),
                 secureClients.get().map(InetSocketAddress::getPort).orElse(-1));
     }

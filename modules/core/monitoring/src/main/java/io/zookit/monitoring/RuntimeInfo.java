@@ -16,55 +16,37 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RuntimeInfo {
     /** An implementation that provides no information. */
-    RuntimeInfo UNKNOWN = new RuntimeInfo() {
-        @Override
-        public Map<String, String> environment() {
-            return Map.of();
-        }
-
-        @Override
-        public Map<String, String> configuration() {
-            return Map.of();
-        }
-
-        @Override
-        public long snapshotBytes() {
-            return 0;
-        }
-
-        @Override
-        public long logBytes() {
-            return 0;
-        }
-
-        @Override
-        public long openFiles() {
-            return -1;
-        }
-
-        @Override
-        public long openFilesMax() {
-            return -1;
-        }
-    };
+    RuntimeInfo UNKNOWN = new RuntimeInfo() {};
 
     /** Returns the names and values that {@code envi} prints after the version, in output order. */
-    Map<String, String> environment();
+    default Map<String, String> environment() {
+        return Map.of();
+    }
 
     /** Returns the names and values that {@code conf} prints, in output order, without the sizes of the directories. */
-    Map<String, String> configuration();
+    default Map<String, String> configuration() {
+        return Map.of();
+    }
 
     /** Returns the size of the snapshot directory on disk. */
-    long snapshotBytes();
+    default long snapshotBytes() {
+        return 0;
+    }
 
     /** Returns the size of the transaction log directory on disk. */
-    long logBytes();
+    default long logBytes() {
+        return 0;
+    }
 
     /** Returns the number of open file descriptors, or -1 if the operating system does not report it. */
-    long openFiles();
+    default long openFiles() {
+        return -1;
+    }
 
     /** Returns the file descriptor limit of the process, or -1 if the operating system does not report it. */
-    long openFilesMax();
+    default long openFilesMax() {
+        return -1;
+    }
 
     /** Returns the commit from which the server was built, or {@code null} if it is unknown. Returns immediately. */
     default @Nullable String commit() {

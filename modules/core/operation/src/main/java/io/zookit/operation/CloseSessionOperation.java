@@ -3,11 +3,9 @@ package io.zookit.operation;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
-import io.zookit.tree.Outcome;
 import io.zookit.tree.PendingTree;
 import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import java.util.List;
 
 /**
@@ -79,7 +77,4 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
     public boolean grows(RequestBody request) {
         return false;
     }
-
-    @Override
-    public void writeResponse(Outcome outcome, JuteWriter response) {}
 }

@@ -19,23 +19,14 @@ import org.jspecify.annotations.Nullable;
  * on the server that receives it, unless it names another one, and creates no transaction. Like a reconfiguration, it requires write permission on
  * {@code /zookeeper/config}. Some queries also {@linkplain MemberQuery#requiresSuperuser require the superuser}.
  */
-final class ControlOperation implements ReadOperation<ControlOperation.Control> {
+record ControlOperation(MemberControl member, ReloadControl reloads, QueryControl queries)
+        implements ReadOperation<ControlOperation.Control> {
     /** @param serverId the only member that may execute the request, or empty for any server */
     record Control(
             int action,
             long argument,
             OptionalLong serverId,
             @Nullable MemberQuery query) implements RequestBody {}
-
-    private final MemberControl member;
-    private final ReloadControl reloads;
-    private final QueryControl queries;
-
-    ControlOperation(MemberControl member, ReloadControl reloads, QueryControl queries) {
-        this.queries = queries;
-        this.reloads = reloads;
-        this.member = member;
-    }
 
     @Override
     public OpCode code() {

@@ -23,22 +23,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The create, create2, createContainer and createTTL operations, which share their validation and differ mainly in
  * their request and response formats.
+ *
+ * @param code CREATE, CREATE2, CREATE_CONTAINER or CREATE_TTL
  */
-final class CreateOperation implements WriteOperation<CreateOperation.Create> {
+record CreateOperation(OpCode code) implements WriteOperation<CreateOperation.Create> {
     private static final int NO_TTL = -1;
     /** The length of a sequential suffix, which is the parent's counter formatted with {@code %010d}. */
     private static final int SUFFIX_DIGITS = 10;
-
-    private final OpCode code;
-
-    /**
-     * Creates one variant of the operation.
-     *
-     * @param code CREATE, CREATE2, CREATE_CONTAINER or CREATE_TTL
-     */
-    CreateOperation(OpCode code) {
-        this.code = code;
-    }
 
     /**
      * A create request.
@@ -56,11 +47,6 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
         Create withoutTtl() {
             return new Create(path, data, acl, flags, NO_TTL);
         }
-    }
-
-    @Override
-    public OpCode code() {
-        return code;
     }
 
     @Override

@@ -6,10 +6,8 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
 import io.zookit.model.ZnodePath;
-import io.zookit.tree.Outcome;
 import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +65,4 @@ final class DeleteOperation implements WriteOperation<DeleteOperation.Delete> {
     public boolean grows(Delete request) {
         return false;
     }
-
-    @Override
-    public void writeResponse(Outcome outcome, JuteWriter response) {}
 }

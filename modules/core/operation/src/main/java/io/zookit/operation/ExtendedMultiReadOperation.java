@@ -69,8 +69,7 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
 
         @Override
         public long measure(ReadContext context, ExtensionWork work) {
-            boolean readable = context.mayRead(request.path(), context.find(request.path())) == ErrorCode.OK;
-            return readable ? Math.max(0, operation.responseBytes(request, context)) : 0;
+            return context.isReadable(request.path()) ? Math.max(0, operation.responseBytes(request, context)) : 0;
         }
 
         @Override

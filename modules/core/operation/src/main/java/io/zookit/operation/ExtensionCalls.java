@@ -17,13 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Calls a protocol extension and catches its exceptions, so that an exception fails only the current request and does
  * not stop the server.
  */
-final class ExtensionCalls {
-
-    private final Consumer<RuntimeException> failures;
-
-    ExtensionCalls(Consumer<RuntimeException> failures) {
-        this.failures = failures;
-    }
+record ExtensionCalls(Consumer<RuntimeException> failures) {
 
     /** Runs a decoder. Any failure makes the request malformed. */
     <T> T decode(JuteReader body, Function<RequestReader, T> decoder) {

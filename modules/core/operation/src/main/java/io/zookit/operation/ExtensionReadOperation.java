@@ -17,17 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Serves a read operation that a protocol extension defines. The pipeline treats the operation as a multiRead, so the
  * multiRead limits on response size apply.
  */
-final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperation.Read> {
-
-    private final int opcode;
-    private final Function<RequestReader, ExtendedRead> decoder;
-    private final ExtensionCalls calls;
-
-    ExtensionReadOperation(int opcode, Function<RequestReader, ExtendedRead> decoder, ExtensionCalls calls) {
-        this.opcode = opcode;
-        this.decoder = decoder;
-        this.calls = calls;
-    }
+record ExtensionReadOperation(int opcode, Function<RequestReader, ExtendedRead> decoder, ExtensionCalls calls)
+        implements ReadOperation<ExtensionReadOperation.Read> {
 
     /** A decoded read. */
     record Read(ExtendedRead read, String path, int resultType, ResponseSize size) implements RequestBody {}

@@ -21,20 +21,9 @@ import java.util.function.Function;
  * Serves a write operation that a protocol extension defines. The write is logged as a multi transaction, as if it were
  * the only operation of an {@link ExpandedMulti}.
  */
-final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOperation.Write> {
-
-    private final int opcode;
-    private final Function<RequestReader, ExtendedWrite> decoder;
-    private final ExtensionCalls calls;
-    private final int txnBytesMax;
-
-    ExtensionWriteOperation(
-            int opcode, Function<RequestReader, ExtendedWrite> decoder, ExtensionCalls calls, int txnBytesMax) {
-        this.opcode = opcode;
-        this.decoder = decoder;
-        this.calls = calls;
-        this.txnBytesMax = txnBytesMax;
-    }
+record ExtensionWriteOperation(
+        int opcode, Function<RequestReader, ExtendedWrite> decoder, ExtensionCalls calls, int txnBytesMax)
+        implements WriteOperation<ExtensionWriteOperation.Write> {
 
     /**
      * A decoded write.
@@ -104,10 +93,6 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
         }
     }
 
-    int txnBytesMax() {
-        return txnBytesMax;
-    }
-
     @Override
     public OpCode code() {
         return OpCode.MULTI;
@@ -164,11 +149,6 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
     @Override
     public boolean makesEphemeral(Write request) {
         return request.ephemeral();
-    }
-
-    @Override
-    public void writeResponse(Outcome outcome, JuteWriter response) {
-        throw new IllegalStateException("the response depends on the request");
     }
 
     @Override

@@ -13,30 +13,14 @@ import io.zookit.wire.JuteWriter;
 /**
  * The getChildren and getChildren2 operations, which list the names of a znode's children in no particular order. The
  * latter also returns the stat, and only one page of the names if it is a {@link ChildPageRequest}.
+ *
+ * @param code GET_CHILDREN or GET_CHILDREN2
+ * @param hasPages false for a part of a multiRead, whose further bytes belong to the next part
  */
-final class GetChildrenOperation implements ReadOperation<PathRequest> {
-
-    private final OpCode code;
-    private final boolean hasPages;
+record GetChildrenOperation(OpCode code, boolean hasPages) implements ReadOperation<PathRequest> {
 
     GetChildrenOperation(OpCode code) {
         this(code, false);
-    }
-
-    /**
-     * Creates one variant of the operation.
-     *
-     * @param code GET_CHILDREN or GET_CHILDREN2
-     * @param hasPages false for a part of a multiRead, whose further bytes belong to the next part
-     */
-    GetChildrenOperation(OpCode code, boolean hasPages) {
-        this.hasPages = hasPages;
-        this.code = code;
-    }
-
-    @Override
-    public OpCode code() {
-        return code;
     }
 
     @Override
@@ -89,7 +73,6 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
 
     @Override
     public long readableBytes(PathRequest request, ReadContext context) {
-        boolean readable = context.mayRead(request.path(), context.find(request.path())) == ErrorCode.OK;
-        return readable ? responseBytes(request, context) : 0;
+        return context.isReadable(request.path()) ? responseBytes(request, context) : 0;
     }
 }

@@ -7,15 +7,12 @@ import io.zookit.watch.WatcherType;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** The getData operation, which returns the data and stat of a znode. */
-final class GetDataOperation implements ReadOperation<PathRequest> {
-
-    private final Extensions extensions;
-
-    /** @param extensions supplies the data of the paths by which clients discover extensions */
-    GetDataOperation(Extensions extensions) {
-        this.extensions = extensions;
-    }
+/**
+ * The getData operation, which returns the data and stat of a znode.
+ *
+ * @param extensions supplies the data of the paths by which clients discover extensions
+ */
+record GetDataOperation(Extensions extensions) implements ReadOperation<PathRequest> {
 
     @Override
     public OpCode code() {

@@ -157,7 +157,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         boolean failed = false;
         for (Part<?> part : request.parts()) {
             Txn txn = failed ? Rejection.of(ErrorCode.RUNTIME_INCONSISTENCY) : part.prepare(context);
-            if (Rejection.isOf(ErrorCode.MARSHALLING_ERROR, txn)) {
+            if (txn instanceof Txn.Rejected(int error) && error == ErrorCode.MARSHALLING_ERROR.code()) {
                 // A malformed part fails the whole request, not just that part.
                 context.pending().rollback(before);
                 return txn;

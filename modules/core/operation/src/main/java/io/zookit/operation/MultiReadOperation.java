@@ -84,8 +84,7 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
     public long readableBytes(MultiRead request, ReadContext context) {
         long bytes = 0;
         for (Part part : request.parts()) {
-            String path = part.request().path();
-            if (context.mayRead(path, context.find(path)) == ErrorCode.OK) {
+            if (context.isReadable(part.request().path())) {
                 bytes += Math.max(0, part.operation().responseBytes(part.request(), context));
             }
         }

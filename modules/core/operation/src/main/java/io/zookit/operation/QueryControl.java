@@ -7,27 +7,18 @@ import org.jspecify.annotations.Nullable;
 /** Runs an operator's {@link MemberQuery queries} in the background, on this member or on another one. Called on the state thread. */
 public interface QueryControl {
     /** A control that starts no query. */
-    QueryControl NONE = new QueryControl() {
-        @Override
-        public OptionalLong start(long serverId, MemberQuery query, Caller caller) {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public void denied(MemberQuery query, Caller caller) {}
-
-        @Override
-        public byte @Nullable [] takeResult(long id, Caller caller) {
-            return null;
-        }
-    };
+    QueryControl NONE = new QueryControl() {};
 
     /** Starts an authorized query and returns its id, or empty if too many are in progress. */
-    OptionalLong start(long serverId, MemberQuery query, Caller caller);
+    default OptionalLong start(long serverId, MemberQuery query, Caller caller) {
+        return OptionalLong.empty();
+    }
 
     /** Reports a query whose caller is not authorized. */
-    void denied(MemberQuery query, Caller caller);
+    default void denied(MemberQuery query, Caller caller) {}
 
     /** Returns and discards the result of one of the caller's queries, as JSON in UTF-8. Returns {@code null} while the query is in progress. */
-    byte @Nullable [] takeResult(long id, Caller caller);
+    default byte @Nullable [] takeResult(long id, Caller caller) {
+        return null;
+    }
 }

@@ -95,4 +95,9 @@ public record ReadContext(
     boolean allows(String path, List<Acl> acl, int permission) {
         return check.allows(path, acl, permission, caller.identities());
     }
+
+    /** Returns whether a znode exists and the caller may read it. */
+    boolean isReadable(@Nullable String path) {
+        return mayRead(path, find(path)) == ErrorCode.OK;
+    }
 }

@@ -68,14 +68,9 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
         return new Txn.SetData(OpCode.RECONFIG, ZnodePath.CONFIG, members.getBytes(StandardCharsets.UTF_8), -1);
     }
 
-    @Override
-    public void writeResponse(Outcome outcome, JuteWriter response) {
-        throw new IllegalStateException("the response to a reconfiguration repeats what was written");
-    }
-
     /** Writes the same response as a getData of the config znode. */
     @Override
-    public void writeResponse(Txn txn, Outcome outcome, JuteWriter response) {
+    public void writeResponse(Reconfig request, Txn txn, Outcome outcome, JuteWriter response) {
         response.writeBuffer(((Txn.SetData) txn).data());
         response.writeStat(Objects.requireNonNull(outcome.stat(), "a znode that was written has a stat"));
     }

@@ -12,6 +12,7 @@ import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The setACL operation, which replaces the ACL of a znode. */
@@ -63,6 +64,6 @@ final class SetAclOperation implements WriteOperation<SetAclOperation.SetAcl> {
 
     @Override
     public void writeResponse(Outcome outcome, JuteWriter response) {
-        StatReply.write(outcome, response);
+        response.writeStat(Objects.requireNonNull(outcome.stat(), "a znode that was written has a stat"));
     }
 }

@@ -12,6 +12,7 @@ import io.zookit.tree.QuotaValues;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The setData operation, which replaces the data of a znode. */
@@ -68,6 +69,6 @@ final class SetDataOperation implements WriteOperation<SetDataOperation.SetData>
 
     @Override
     public void writeResponse(Outcome outcome, JuteWriter response) {
-        StatReply.write(outcome, response);
+        response.writeStat(Objects.requireNonNull(outcome.stat(), "a znode that was written has a stat"));
     }
 }

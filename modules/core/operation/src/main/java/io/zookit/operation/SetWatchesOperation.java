@@ -17,8 +17,10 @@ import java.util.Optional;
  * event, a missed event is delivered only if the client has READ permission on the znode, but the watch is removed even
  * without that permission. Deletion events are not checked, because a deleted znode has no ACL and any client can
  * detect the deletion with {@code exists}.
+ *
+ * @param code SET_WATCHES, or SET_WATCHES2, which also carries persistent watches
  */
-final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.SetWatches> {
+record SetWatchesOperation(OpCode code) implements ReadOperation<SetWatchesOperation.SetWatches> {
     private static final long UNKNOWN_ZXID = -1;
     private static final int SMALLEST_PATH_BYTES = 4;
 
@@ -43,22 +45,6 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
         public long objectBytes() {
             return count() * RequestObjects.PATH_BYTES;
         }
-    }
-
-    private final OpCode code;
-
-    /**
-     * Creates one variant of the operation.
-     *
-     * @param code SET_WATCHES, or SET_WATCHES2, which also carries persistent watches
-     */
-    SetWatchesOperation(OpCode code) {
-        this.code = code;
-    }
-
-    @Override
-    public OpCode code() {
-        return code;
     }
 
     @Override

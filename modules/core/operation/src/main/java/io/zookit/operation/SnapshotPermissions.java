@@ -15,14 +15,7 @@ import java.util.List;
  * Decides which znodes the ACLs let a caller download in a snapshot, or replace in a restore. The authorization plugins consent separately, through
  * {@link AccessControl#allowsFullAccess}. Immutable and thread-safe.
  */
-public final class SnapshotPermissions {
-    private final AccessControl access;
-    private final List<Id> identities;
-
-    public SnapshotPermissions(AccessControl access, List<Id> identities) {
-        this.access = access;
-        this.identities = identities;
-    }
+public record SnapshotPermissions(AccessControl access, List<Id> identities) {
 
     /** Returns whether {@code getData} and {@code getACL} would give the caller all that a snapshot holds of a znode with this ACL. */
     public boolean mayDownload(List<Acl> acl) {

@@ -8,24 +8,15 @@ import java.util.List;
  * Formats a client's identities as user names, such as {@code digest:bob}. IP addresses and groups do not count as
  * users.
  * Thread-safe.
+ *
+ * @param access determines which part of an identity may be shown
  */
-public final class UserNames {
+public record UserNames(AccessControl access) {
     private static final String ADDRESSES = "ip";
     /** The user name of an unauthenticated client. */
     public static final String ANYONE = "world:anyone";
 
     private static final List<String> UNKNOWN = List.of(ANYONE);
-
-    private final AccessControl access;
-
-    /**
-     * Creates a formatter.
-     *
-     * @param access determines which part of an identity may be shown
-     */
-    public UserNames(AccessControl access) {
-        this.access = access;
-    }
 
     /** Returns a client's user names. The list is never empty: an unauthenticated client is {@code world:anyone}. */
     public List<String> of(List<Id> identities) {

@@ -8,18 +8,12 @@ import io.zookit.wire.JuteWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The checkWatches and removeWatches operations, which test for and remove a watch of the caller. */
-final class WatchesOperation implements ReadOperation<WatchesOperation.Watches> {
-    private final OpCode code;
-
-    /**
-     * Creates one variant of the operation.
-     *
-     * @param code CHECK_WATCHES or REMOVE_WATCHES
-     */
-    WatchesOperation(OpCode code) {
-        this.code = code;
-    }
+/**
+ * The checkWatches and removeWatches operations, which test for and remove a watch of the caller.
+ *
+ * @param code CHECK_WATCHES or REMOVE_WATCHES
+ */
+record WatchesOperation(OpCode code) implements ReadOperation<WatchesOperation.Watches> {
 
     /**
      * A checkWatches or removeWatches request.
@@ -27,11 +21,6 @@ final class WatchesOperation implements ReadOperation<WatchesOperation.Watches> 
      * @param type the numeric code of a {@link WatcherType}
      */
     record Watches(@Nullable String path, int type) implements RequestBody {}
-
-    @Override
-    public OpCode code() {
-        return code;
-    }
 
     @Override
     public Watches decode(JuteReader body) {

@@ -68,20 +68,15 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
     }
 
     /**
-     * Writes the response body after the transaction has been applied.
+     * Writes the response body after the transaction has been applied. By default, the response has no body.
      *
      * @param outcome the result of applying the transaction; never an error
      */
-    void writeResponse(Outcome outcome, JuteWriter response);
+    default void writeResponse(Outcome outcome, JuteWriter response) {}
 
-    /** Writes the response body with access to the transaction, for operations whose response repeats part of it. */
-    default void writeResponse(Txn txn, Outcome outcome, JuteWriter response) {
-        writeResponse(outcome, response);
-    }
-
-    /** Writes the response body with access to the request, which only the operations of extensions need. */
+    /** Writes the response body with access to the request and its transaction, for responses that depend on them. */
     default void writeResponse(R request, Txn txn, Outcome outcome, JuteWriter response) {
-        writeResponse(txn, outcome, response);
+        writeResponse(outcome, response);
     }
 
     /**

@@ -98,7 +98,7 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         return body == null ? new Refusal(code(), reason) : operation.growthRefusal(body, reason);
     }
 
-    /** Writes the response body with {@link WriteOperation#writeResponse(Txn, Outcome, JuteWriter)}. */
+    /** Writes the response body with {@link WriteOperation#writeResponse(RequestBody, Txn, Outcome, JuteWriter)}. */
     public void writeResponse(Txn txn, Outcome outcome, JuteWriter response) {
         if (body != null) {
             operation.writeResponse(body, txn, outcome, response);

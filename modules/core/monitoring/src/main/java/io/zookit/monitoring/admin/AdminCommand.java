@@ -16,7 +16,7 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
     /** A prerequisite of a command. */
-    enum Need {
+    public enum Need {
         /** The server must be serving clients, at least in read-only mode. */
         SERVICE,
         /** Process and host information, which is slow to collect. */
@@ -27,7 +27,7 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
         SETTINGS,
         /** The statistics of each observer. */
         OBSERVERS,
-        /** A reset of the observer statistics. */
+        /** A reset of the observer statistics, in addition to {@link #OBSERVERS}. */
         OBSERVERS_RESET
     }
 
@@ -36,33 +36,13 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
         return CommandAnswer.failed(NOT_SERVING);
     }
 
-    /** Returns whether the command needs process and host information. */
-    public boolean needsRuntimeFacts() {
-        return needs.contains(Need.MACHINE);
-    }
-
-    public boolean needsSizes() {
-        return needs.contains(Need.SIZES);
-    }
-
-    /** Returns whether the command needs the configuration or the system properties. */
-    public boolean needsSettings() {
-        return needs.contains(Need.SETTINGS);
-    }
-
-    /** Returns whether the command needs the observer statistics. */
-    public boolean needsObservers() {
-        return needs.contains(Need.OBSERVERS) || resetsObservers();
-    }
-
-    /** Returns whether the command resets the observer statistics. */
-    public boolean resetsObservers() {
-        return needs.contains(Need.OBSERVERS_RESET);
+    public boolean needs(Need need) {
+        return needs.contains(need);
     }
 
     /** Runs the command. Call on the state thread, which must also fetch any chunked fields of the response. */
     public CommandAnswer answer(CommandContext context) {
         boolean serves = context.facts().serves() || context.facts().readsOnly();
-        return serves || !needs.contains(Need.SERVICE) ? answers.apply(context) : notServing();
+        return serves || !needs(Need.SERVICE) ? answers.apply(context) : notServing();
     }
 }

@@ -44,7 +44,12 @@ public final class AdminCommands {
         add("last_snapshot lsnp", ServerCommands::lastSnapshot, SERVICE);
         add("leader lead", EnsembleCommands::leader, SERVICE);
         add("monitor mntr", ServerCommands::monitor, MACHINE);
-        add("observer_connection_stat_reset orst", context -> new ResponseFields().answer(), SERVICE, OBSERVERS_RESET);
+        add(
+                "observer_connection_stat_reset orst",
+                context -> new ResponseFields().answer(),
+                SERVICE,
+                OBSERVERS,
+                OBSERVERS_RESET);
         add("observers obsr", EnsembleCommands::observers, SERVICE, OBSERVERS);
         add("ruok", context -> new ResponseFields().answer(), SERVICE);
         add("server_stats srvr", ServerCommands::statistics, SERVICE, MACHINE, SIZES);

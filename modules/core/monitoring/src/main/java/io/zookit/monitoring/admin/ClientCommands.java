@@ -7,6 +7,7 @@ import io.zookit.monitoring.fourletter.ServerFacts.WatchTotals;
 import io.zookit.spi.metrics.CommandAnswer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +16,18 @@ final class ClientCommands {
     private ClientCommands() {}
 
     static CommandAnswer connections(CommandContext context) {
-        return new ResponseFields()
-                .put(
+        return withConnections(new ResponseFields(), context, ClientCommands::detailed);
+    }
+
+    /** Completes a response with the lists of plaintext and TLS-only connections. */
+    private static CommandAnswer withConnections(
+            ResponseFields fields, CommandContext context, Function<ConnectionFacts, ?> format) {
+        return fields.put(
                         "connections",
-                        ChunkedResult.list(connections(context, false).map(ClientCommands::detailed)))
+                        ChunkedResult.list(connections(context, false).map(format)))
                 .put(
                         "secure_connections",
-                        ChunkedResult.list(connections(context, true).map(ClientCommands::detailed)))
+                        ChunkedResult.list(connections(context, true).map(format)))
                 .answer();
     }
 
@@ -36,16 +42,10 @@ final class ClientCommands {
     }
 
     static CommandAnswer statistics(CommandContext context) {
-        return ServerCommands.statisticsOf(context)
-                .put(
-                        "connections",
-                        ChunkedResult.list(connections(context, false)
-                                .map(each -> brief(each).facts())))
-                .put(
-                        "secure_connections",
-                        ChunkedResult.list(connections(context, true)
-                                .map(each -> brief(each).facts())))
-                .answer();
+        return withConnections(
+                ServerCommands.statisticsOf(context),
+                context,
+                each -> brief(each).facts());
     }
 
     static CommandAnswer reset(CommandContext context) {

@@ -7,7 +7,6 @@ import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.monitoring.fourletter.TraceMask;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.metrics.CommandAnswer;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,32 +16,23 @@ final class ServerCommands {
     /** The version of the digest algorithm, which has not changed since it was first numbered. */
     private static final int DIGEST_VERSION = 2;
 
-    /** Maps the numeric fields of the configuration response to their names in the output of {@code conf}. */
-    private static final Map<String, String> NUMBERS = numbers();
-
     private static final long MILLIS_PER_SECOND = 1000;
 
     private ServerCommands() {}
 
-    private static Map<String, String> numbers() {
-        Map<String, String> names = new LinkedHashMap<>();
-        names.put("tick_time", "tickTime");
-        names.put("max_client_cnxns", "maxClientCnxns");
-        names.put("min_session_timeout", "minSessionTimeout");
-        names.put("max_session_timeout", "maxSessionTimeout");
-        names.put("server_id", "serverId");
-        names.put("client_port_listen_backlog", "clientPortListenBacklog");
-        return names;
-    }
-
     static CommandAnswer configuration(CommandContext context) {
         Map<String, String> lines = context.runtime().configuration();
-        ResponseFields fields = new ResponseFields()
+        return new ResponseFields()
                 .put("client_port", number(lines, "clientPort"))
                 .put("data_dir", lines.get("dataDir"))
-                .put("data_log_dir", lines.get("dataLogDir"));
-        NUMBERS.forEach((name, line) -> fields.put(name, number(lines, line)));
-        return fields.answer();
+                .put("data_log_dir", lines.get("dataLogDir"))
+                .put("tick_time", number(lines, "tickTime"))
+                .put("max_client_cnxns", number(lines, "maxClientCnxns"))
+                .put("min_session_timeout", number(lines, "minSessionTimeout"))
+                .put("max_session_timeout", number(lines, "maxSessionTimeout"))
+                .put("server_id", number(lines, "serverId"))
+                .put("client_port_listen_backlog", number(lines, "clientPortListenBacklog"))
+                .answer();
     }
 
     private static @Nullable Long number(Map<String, String> lines, String name) {

@@ -1,11 +1,11 @@
 package io.zookit.monitoring.audit;
 
 import io.zookit.model.Acl;
+import io.zookit.model.AclText;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
-import io.zookit.model.Permissions;
 import io.zookit.monitoring.audit.AuditEvent.Result;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.AclRequest;
@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,21 +196,8 @@ public final class AuditedWrites {
     }
 
     private static String aclText(List<Acl> acl) {
-        StringBuilder text = new StringBuilder();
-        for (Acl entry : acl) {
-            text.append(entry.id().scheme()).append(':').append(entry.id().id()).append(':');
-            append(text, entry, Permissions.CREATE, 'c');
-            append(text, entry, Permissions.DELETE, 'd');
-            append(text, entry, Permissions.READ, 'r');
-            append(text, entry, Permissions.WRITE, 'w');
-            append(text, entry, Permissions.ADMIN, 'a');
-        }
-        return text.toString();
-    }
-
-    private static void append(StringBuilder text, Acl entry, int permission, char letter) {
-        if ((entry.permissions() & permission) != 0) {
-            text.append(letter);
-        }
+        return acl.stream()
+                .map(entry -> entry.id().scheme() + ":" + entry.id().id() + ":" + AclText.letters(entry.permissions()))
+                .collect(Collectors.joining());
     }
 }

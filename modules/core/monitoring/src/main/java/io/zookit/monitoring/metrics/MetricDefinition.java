@@ -1,6 +1,8 @@
 package io.zookit.monitoring.metrics;
 
 import io.zookit.spi.metrics.Metric;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The definition of a metric.
@@ -30,26 +32,26 @@ record MetricDefinition(
         if (parts.length != 3) {
             throw new IllegalArgumentException("invalid line in the metric catalog: " + line);
         }
-        String[] words = parts[0].split(",", -1);
-        boolean percentiles = false;
-        boolean keyed = false;
-        boolean optional = false;
-        boolean least = false;
-        for (int i = 1; i < words.length; i++) {
-            switch (words[i]) {
-                case "percentiles" -> percentiles = true;
-                case "keyed" -> keyed = true;
-                case "optional" -> optional = true;
-                case "least" -> least = true;
-                default -> throw new IllegalArgumentException("unknown word " + words[i] + ": " + line);
+        List<String> words = List.of(parts[0].split(",", -1));
+        List<String> flags = words.subList(1, words.size());
+        for (String flag : flags) {
+            if (!Set.of("percentiles", "keyed", "optional", "least").contains(flag)) {
+                throw new IllegalArgumentException("unknown word " + flag + ": " + line);
             }
         }
-        Metric.Type type = switch (words[0]) {
+        Metric.Type type = switch (words.getFirst()) {
             case "gauge" -> Metric.Type.GAUGE;
             case "counter" -> Metric.Type.COUNTER;
             case "summary" -> Metric.Type.SUMMARY;
-            default -> throw new IllegalArgumentException("unknown type " + words[0] + ": " + line);
+            default -> throw new IllegalArgumentException("unknown type " + words.getFirst() + ": " + line);
         };
-        return new MetricDefinition(parts[1], type, percentiles, keyed, optional, least, parts[2]);
+        return new MetricDefinition(
+                parts[1],
+                type,
+                flags.contains("percentiles"),
+                flags.contains("keyed"),
+                flags.contains("optional"),
+                flags.contains("least"),
+                parts[2]);
     }
 }

@@ -234,7 +234,7 @@ class AdminCommandsTest {
 
         List<String> needingSettings = all.names().stream()
                 .map(Command::name)
-                .filter(name -> all.find(name).needsSettings())
+                .filter(name -> all.find(name).needs(AdminCommand.Need.SETTINGS))
                 .toList();
 
         assertEquals(List.of("initial_configuration", "system_properties"), needingSettings);
