@@ -42,7 +42,7 @@ final class StateComponents {
         this.parts = parts;
         this.options = options;
         this.server = server;
-        access = new AccessPlugins(parts, options.skipAcl());
+        access = AccessPlugins.of(parts, options.skipAcl());
         diagnostics = additions
                 .diagnostics()
                 .map(provider -> provider.create(

@@ -11,44 +11,23 @@ import java.util.List;
 import java.util.Map;
 
 /** Wraps the authentication and authorization plugins so that they fail closed, and builds the access checks on them. */
-public final class AccessPlugins {
-    private final Map<String, AuthScheme> schemes;
-    private final List<IdentityGrant> grants;
-    private final AccessControl control;
-    private final UserNames users;
-    private final AuthLog log;
-
-    public AccessPlugins(PipelineParts parts, boolean skipAcl) {
-        log = new AuthLog(parts.clock());
-        schemes = new LinkedHashMap<>();
+public record AccessPlugins(
+        Map<String, AuthScheme> schemes,
+        List<IdentityGrant> grants,
+        AccessControl control,
+        UserNames users,
+        AuthLog log) {
+    public static AccessPlugins of(PipelineParts parts, boolean skipAcl) {
+        AuthLog log = new AuthLog(parts.clock());
+        Map<String, AuthScheme> schemes = new LinkedHashMap<>();
         parts.schemes().forEach(scheme -> schemes.put(scheme.scheme(), new GuardedScheme(scheme, log)));
-        grants = parts.grants().stream()
+        List<IdentityGrant> grants = parts.grants().stream()
                 .<IdentityGrant>map(grant -> new GuardedGrant(grant, log))
                 .toList();
         Map<String, Authorizer> authorizers = new LinkedHashMap<>();
         parts.authorizers()
                 .forEach((id, authorizer) -> authorizers.put(id, new GuardedAuthorizer(id, authorizer, log)));
-        control = new AccessControl(schemes, authorizers, skipAcl);
-        users = new UserNames(control);
-    }
-
-    public Map<String, AuthScheme> schemes() {
-        return schemes;
-    }
-
-    public List<IdentityGrant> grants() {
-        return grants;
-    }
-
-    public AccessControl control() {
-        return control;
-    }
-
-    public UserNames users() {
-        return users;
-    }
-
-    public AuthLog log() {
-        return log;
+        AccessControl control = new AccessControl(schemes, authorizers, skipAcl);
+        return new AccessPlugins(schemes, grants, control, new UserNames(control), log);
     }
 }

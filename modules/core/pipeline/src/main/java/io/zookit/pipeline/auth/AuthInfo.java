@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -51,7 +52,7 @@ public final class AuthInfo {
     private final Map<Id, Authentication> authentications = new LinkedHashMap<>(2);
 
     /** The identities that have expired and were not renewed, oldest first, each with its {@link Authentication#user}. */
-    private final Map<Id, Id> expiredIds = new LinkedHashMap<>(0);
+    private final SequencedMap<Id, Id> expiredIds = new LinkedHashMap<>(0);
 
     /** The schemes for which the client has sent expired credentials, and no valid ones since. */
     private final Set<String> expiredLoginSchemes = new HashSet<>(0);
@@ -202,7 +203,7 @@ public final class AuthInfo {
         }
         if (authentications.size() < before) {
             while (expiredIds.size() > IDENTITIES_MAX) {
-                expiredIds.remove(expiredIds.keySet().iterator().next());
+                expiredIds.pollFirstEntry();
             }
             updateDerivedState();
         }

@@ -9,14 +9,7 @@ import java.util.Objects;
  * Wraps a plugin that grants additional identities to clients. If the plugin fails, the failure is logged and no
  * identity is granted.
  */
-public final class GuardedGrant implements IdentityGrant {
-    private final IdentityGrant grant;
-    private final AuthLog log;
-
-    public GuardedGrant(IdentityGrant grant, AuthLog log) {
-        this.grant = grant;
-        this.log = log;
-    }
+public record GuardedGrant(IdentityGrant grant, AuthLog log) implements IdentityGrant {
 
     @Override
     public List<Id> grant(List<Id> identities) {

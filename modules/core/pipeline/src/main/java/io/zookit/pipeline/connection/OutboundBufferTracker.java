@@ -17,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -52,7 +53,7 @@ public final class OutboundBufferTracker {
     private final Set<ClientConnection> tracked = new LinkedHashSet<>();
 
     /** The connections that have a backlog, and whose transport may be able to take some of it. */
-    private final Set<ClientConnection> sendable = new LinkedHashSet<>();
+    private final SequencedSet<ClientConnection> sendable = new LinkedHashSet<>();
 
     private final Queue<ClientConnection> drained = new ConcurrentLinkedQueue<>();
     private final JuteWriter events = new JuteWriter(0, LARGE_BYTES);
@@ -146,8 +147,7 @@ public final class OutboundBufferTracker {
     public void sendBacklogs() {
         long remainingBytes = BACKLOG_BYTES_PER_CYCLE;
         while (remainingBytes > 0 && !sendable.isEmpty()) {
-            ClientConnection next = sendable.iterator().next();
-            sendable.remove(next);
+            ClientConnection next = sendable.removeFirst();
             UnreadOutput output = refresh(next);
             if (output != null) {
                 remainingBytes -= sendBacklog(next, output);

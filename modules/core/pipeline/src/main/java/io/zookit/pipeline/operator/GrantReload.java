@@ -16,20 +16,11 @@ import org.slf4j.LoggerFactory;
  * Replaces the settings of the identity grants, between two requests.
  *
  * <p>Not thread-safe; used only by the state thread.
+ *
+ * @param connections a view of all client connections
  */
-public final class GrantReload {
+public record GrantReload(List<IdentityGrant> grants, Collection<ClientConnection> connections, ReplyStage replies) {
     private static final Logger LOG = LoggerFactory.getLogger(GrantReload.class);
-
-    private final List<IdentityGrant> grants;
-    private final Collection<ClientConnection> connections;
-    private final ReplyStage replies;
-
-    /** @param connections a view of all client connections */
-    public GrantReload(List<IdentityGrant> grants, Collection<ClientConnection> connections, ReplyStage replies) {
-        this.grants = grants;
-        this.connections = connections;
-        this.replies = replies;
-    }
 
     /**
      * Replaces the grants. A connection keeps its identities until it ends, so the connections that

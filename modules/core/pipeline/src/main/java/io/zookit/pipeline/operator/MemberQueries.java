@@ -13,11 +13,11 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.MemberQuery;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +47,9 @@ public final class MemberQueries implements QueryControl {
     private final AuditedWrites audit;
 
     /** The queries that await another member's response, and those whose result a client has to fetch. Both are oldest first. */
-    private final Map<Long, Pending> relayed = new LinkedHashMap<>();
+    private final SequencedMap<Long, Pending> relayed = new LinkedHashMap<>();
 
-    private final Map<Long, Pending> unfetched = new LinkedHashMap<>();
+    private final SequencedMap<Long, Pending> unfetched = new LinkedHashMap<>();
 
     private long nextId;
 
@@ -191,13 +191,14 @@ public final class MemberQueries implements QueryControl {
 
     public void run(long nowMillis) {
         while (deadline(relayed, MemberMailbox.EXPIRY_MILLIS) <= nowMillis) {
-            removeOldest(relayed)
+            relayed.pollFirstEntry()
+                    .getValue()
                     .result()
                     .complete(encode(
                             failure("it did not respond; it may be down or overloaded, or run Apache ZooKeeper")));
         }
         while (deadline(unfetched, RESULT_RETENTION_MILLIS) <= nowMillis) {
-            removeOldest(unfetched);
+            unfetched.pollFirstEntry();
         }
     }
 
@@ -205,16 +206,9 @@ public final class MemberQueries implements QueryControl {
         return Math.min(deadline(relayed, MemberMailbox.EXPIRY_MILLIS), deadline(unfetched, RESULT_RETENTION_MILLIS));
     }
 
-    private static long deadline(Map<Long, Pending> queries, int lifetimeMillis) {
+    private static long deadline(SequencedMap<Long, Pending> queries, int lifetimeMillis) {
         return queries.isEmpty()
                 ? Long.MAX_VALUE
-                : queries.values().iterator().next().startMillis() + lifetimeMillis;
-    }
-
-    private static Pending removeOldest(Map<Long, Pending> queries) {
-        Iterator<Pending> values = queries.values().iterator();
-        Pending oldest = values.next();
-        values.remove();
-        return oldest;
+                : queries.firstEntry().getValue().startMillis() + lifetimeMillis;
     }
 }

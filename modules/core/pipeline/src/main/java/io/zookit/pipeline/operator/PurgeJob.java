@@ -12,25 +12,14 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Purges this member's snapshots and logs for an operator. Its output is a JSON object that describes the remaining files. */
-public final class PurgeJob implements MemberJob {
+/**
+ * Purges this member's snapshots and logs for an operator. Its output is a JSON object that describes the remaining files.
+ *
+ * @param retain keeps a number of snapshots, and deletes the older files
+ * @param takeSnapshot takes a snapshot even if free space is low, ends the log file, and returns the zxid
+ */
+public record PurgeJob(IntConsumer retain, Storage storage, LongSupplier takeSnapshot) implements MemberJob {
     private static final Logger LOG = LoggerFactory.getLogger(PurgeJob.class);
-
-    private final IntConsumer retain;
-    private final Storage storage;
-    private final LongSupplier takeSnapshot;
-
-    /**
-     * Creates the job.
-     *
-     * @param retain keeps a number of snapshots, and deletes the older files
-     * @param takeSnapshot takes a snapshot even if free space is low, ends the log file, and returns the zxid
-     */
-    public PurgeJob(IntConsumer retain, Storage storage, LongSupplier takeSnapshot) {
-        this.retain = retain;
-        this.storage = storage;
-        this.takeSnapshot = takeSnapshot;
-    }
 
     @Override
     public void run(MemberQuery query, Output output) {

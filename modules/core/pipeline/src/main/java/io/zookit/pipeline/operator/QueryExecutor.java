@@ -9,16 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Executes a {@link MemberQuery} on this server. Not thread-safe; used only by the state thread. */
-public final class QueryExecutor {
-    private final PipelineFacts facts;
-    private final SessionRoute sessions;
-    private final MemberJobs jobs;
-
-    public QueryExecutor(PipelineFacts facts, SessionRoute sessions, MemberJobs jobs) {
-        this.facts = facts;
-        this.sessions = sessions;
-        this.jobs = jobs;
-    }
+public record QueryExecutor(PipelineFacts facts, SessionRoute sessions, MemberJobs jobs) {
 
     /** Returns the fields of the result. */
     public Map<String, ?> execute(MemberQuery query) {

@@ -4,8 +4,8 @@ import io.zookit.model.ReloadReport;
 import io.zookit.operation.Caller;
 import io.zookit.operation.ReloadControl;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,7 +31,7 @@ public final class ReloadRequests implements ReloadControl, AutoCloseable {
 
     private final ThreadPoolExecutor thread;
     private final RandomGenerator random;
-    private final Map<Long, CompletableFuture<ReloadReport>> reports = new LinkedHashMap<>();
+    private final SequencedMap<Long, CompletableFuture<ReloadReport>> reports = new LinkedHashMap<>();
     private final ConfigReloader reloader;
 
     /** @param random generates the ids, so that a client that moves to another server does not find another's report */
@@ -53,7 +53,7 @@ public final class ReloadRequests implements ReloadControl, AutoCloseable {
             return OptionalLong.empty();
         }
         if (reports.size() == REPORTS_MAX) {
-            reports.remove(reports.keySet().iterator().next());
+            reports.pollFirstEntry();
         }
         long id = random.nextLong();
         reports.put(id, report.exceptionally(ReloadRequests::failed));

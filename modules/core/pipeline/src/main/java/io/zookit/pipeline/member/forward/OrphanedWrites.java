@@ -6,9 +6,8 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import java.util.ArrayDeque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ final class OrphanedWrites {
     private static final int SESSIONS_MAX = 10_000;
 
     private final ResponseSequencer responses;
-    private final Map<Long, ArrayDeque<InFlight.Write>> bySession = new LinkedHashMap<>();
+    private final SequencedMap<Long, ArrayDeque<InFlight.Write>> bySession = new LinkedHashMap<>();
 
     OrphanedWrites(ResponseSequencer responses) {
         this.responses = responses;
@@ -37,9 +36,7 @@ final class OrphanedWrites {
                 .computeIfAbsent(connection.sessionId(), _ -> new ArrayDeque<>())
                 .addAll(connection.forwardedWrites());
         if (bySession.size() > SESSIONS_MAX) {
-            Iterator<ArrayDeque<InFlight.Write>> oldest = bySession.values().iterator();
-            forget(oldest.next());
-            oldest.remove();
+            forget(bySession.pollFirstEntry().getValue());
         }
     }
 

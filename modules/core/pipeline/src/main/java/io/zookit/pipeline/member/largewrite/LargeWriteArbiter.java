@@ -1,7 +1,7 @@
 package io.zookit.pipeline.member.largewrite;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Grants the ensemble's permit for a large write to one member at a time, in the order of their first requests. Runs on the leader; see
@@ -13,7 +13,7 @@ final class LargeWriteArbiter {
 
     private record Claim(int length, boolean holds, long millis) {}
 
-    private final Map<Long, Claim> claims = new LinkedHashMap<>();
+    private final SequencedMap<Long, Claim> claims = new LinkedHashMap<>();
 
     /**
      * Returns whether it is the member's turn. Otherwise the member is queued.
@@ -24,7 +24,7 @@ final class LargeWriteArbiter {
         claims.put(serverId, new Claim(length, holds, nowMillis));
         expire(nowMillis);
         return holds
-                || (claims.keySet().iterator().next() == serverId
+                || (claims.firstEntry().getKey() == serverId
                         && claims.values().stream().noneMatch(Claim::holds));
     }
 

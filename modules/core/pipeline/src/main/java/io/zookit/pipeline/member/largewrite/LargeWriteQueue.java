@@ -5,15 +5,15 @@ import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of one member whose next frame needs the {@link LargeWritePermit}, and the one that is using it. Thread-safe. */
 final class LargeWriteQueue implements LargeWriteGate {
     private static final long NOT_DECODED = Long.MAX_VALUE;
 
-    private final Map<ClientConnection, Integer> waiting = new LinkedHashMap<>();
+    private final SequencedMap<ClientConnection, Integer> waiting = new LinkedHashMap<>();
     private final MemoryAccount memory;
     private volatile boolean hasWaiters;
     private @Nullable ClientConnection admitted;
@@ -69,7 +69,7 @@ final class LargeWriteQueue implements LargeWriteGate {
         leaderBytesMax = bytesMax;
         admittedLength = length();
         admittedIsArriving = false;
-        admitted = waiting.isEmpty() ? null : waiting.keySet().iterator().next();
+        admitted = waiting.isEmpty() ? null : waiting.firstEntry().getKey();
         chargedBytes = NOT_DECODED;
         if (admitted != null) {
             remove(admitted);
@@ -89,7 +89,7 @@ final class LargeWriteQueue implements LargeWriteGate {
     synchronized int length() {
         return admitted != null || waiting.isEmpty()
                 ? admittedLength
-                : waiting.values().iterator().next();
+                : waiting.firstEntry().getValue();
     }
 
     /** Returns whether the client of the admitted write has yet to send the rest of it, or has unread output. */

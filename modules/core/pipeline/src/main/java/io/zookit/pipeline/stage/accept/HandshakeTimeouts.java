@@ -5,7 +5,7 @@ import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.connection.ClientConnection;
 import java.util.LinkedHashSet;
 import java.util.Queue;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +21,7 @@ public final class HandshakeTimeouts {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeTimeouts.class);
 
     private final Queue<ClientConnection> accepted;
-    private final Set<ClientConnection> pending = new LinkedHashSet<>();
+    private final SequencedSet<ClientConnection> pending = new LinkedHashSet<>();
     private final int timeoutMillis;
     private final Predicate<ClientConnection> isResponding;
     private final Counter expired;
@@ -74,7 +74,7 @@ public final class HandshakeTimeouts {
 
     private @Nullable ClientConnection oldest() {
         takeAccepted();
-        return pending.isEmpty() ? null : pending.iterator().next();
+        return pending.isEmpty() ? null : pending.getFirst();
     }
 
     private void takeAccepted() {

@@ -1,6 +1,5 @@
 package io.zookit.pipeline.stage.authenticate;
 
-import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.Id;
 import io.zookit.monitoring.metrics.Measurements;
@@ -310,17 +309,14 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
 
     /** Publishes the result to the request ring. Waits for a free slot, which is safe on a scheme's thread. */
     private void publish(ClientConnection connection, Packet packet, AuthVerdict verdict) {
-        // Poll instead of blocking in the Disruptor, because no slot is freed after the pipeline has closed.
         while (!closed) {
-            try {
-                long sequence = ring.tryNext();
-                ring.get(sequence).authenticated(connection, packet.xid(), packet.saslRequest(), verdict);
-                ring.publish(sequence);
+            if (ring.tryPublishEvent(
+                    (event, _) -> event.authenticated(connection, packet.xid(), packet.saslRequest(), verdict))) {
                 executor.schedule();
                 return;
-            } catch (InsufficientCapacityException full) {
-                LockSupport.parkNanos(RING_FULL_PAUSE_NANOS);
             }
+            // Poll instead of blocking in the Disruptor, because no slot is freed after the pipeline has closed.
+            LockSupport.parkNanos(RING_FULL_PAUSE_NANOS);
         }
     }
 

@@ -313,7 +313,7 @@ public final class DecodeStage {
         }
         // Reading pauses until the state thread has handled the connect request and resumes the connection.
         connection.input().phase(Phase.CONNECTING);
-        if (publish(event -> event.connect(connection, withoutLongPassword(selection.request())))) {
+        if (ring.tryPublishEvent((event, _) -> event.connect(connection, withoutLongPassword(selection.request())))) {
             return true;
         }
         connection.input().phase(Phase.NEW);
@@ -410,7 +410,7 @@ public final class DecodeStage {
      * where another pause would block the pings again. Apache's client sends credentials twice if it gets them before it has connected.
      */
     private boolean publishLogin(ClientConnection connection, AuthenticateStage.Packet packet, long heapBytes) {
-        return publish(event -> {
+        return ring.tryPublishEvent((event, _) -> {
             memory.chargeRequest(connection.memory(), heapBytes);
             event.login(connection, () -> {
                 memory.releaseRequest(connection.memory(), heapBytes);
@@ -421,22 +421,5 @@ public final class DecodeStage {
                 }
             });
         });
-    }
-
-    private boolean publish(SlotWriter writer) {
-        try {
-            long sequence = ring.tryNext();
-            writer.write(ring.get(sequence));
-            ring.publish(sequence);
-            return true;
-        } catch (InsufficientCapacityException full) {
-            return false;
-        }
-    }
-
-    /** Fills a slot of the ring. */
-    @FunctionalInterface
-    private interface SlotWriter {
-        void write(RequestEvent event);
     }
 }

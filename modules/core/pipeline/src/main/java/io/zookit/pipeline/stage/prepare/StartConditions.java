@@ -21,7 +21,7 @@ import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.spi.ServerClock;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /**
  * Decides whether the oldest entry of a connection's {@link RequestQueue} can start. If it cannot, only that
@@ -59,10 +59,10 @@ public final class StartConditions {
     private final WriteRoute route;
 
     // In order of arrival. A connection may still be listed after it has continued for another reason.
-    private final Set<ClientConnection> awaitingRoute = new LinkedHashSet<>();
-    private final Set<ClientConnection> awaitingCredit = new LinkedHashSet<>();
-    private final Set<ClientConnection> awaitingSpareCredit = new LinkedHashSet<>();
-    private final Set<ClientConnection> awaitingMemory = new LinkedHashSet<>();
+    private final SequencedSet<ClientConnection> awaitingRoute = new LinkedHashSet<>();
+    private final SequencedSet<ClientConnection> awaitingCredit = new LinkedHashSet<>();
+    private final SequencedSet<ClientConnection> awaitingSpareCredit = new LinkedHashSet<>();
+    private final SequencedSet<ClientConnection> awaitingMemory = new LinkedHashSet<>();
     private long memoryGrants;
 
     public StartConditions(
@@ -249,17 +249,14 @@ public final class StartConditions {
     boolean wakeNext() {
         boolean credit = !awaitingCredit.isEmpty() && proposals.hasCredit() && wakeFirst(awaitingCredit);
         boolean spare = !awaitingSpareCredit.isEmpty() && proposals.hasSpareCredit() && wakeFirst(awaitingSpareCredit);
-        boolean output = !awaitingMemory.isEmpty()
-                && responseFits(awaitingMemory.iterator().next())
-                && wakeFirst(awaitingMemory);
+        boolean output =
+                !awaitingMemory.isEmpty() && responseFits(awaitingMemory.getFirst()) && wakeFirst(awaitingMemory);
         memoryGrants += output ? 1 : 0;
         return credit || spare || output;
     }
 
-    private boolean wakeFirst(Set<ClientConnection> waiting) {
-        ClientConnection first = waiting.iterator().next();
-        waiting.remove(first);
-        runQueue.wake(first);
+    private boolean wakeFirst(SequencedSet<ClientConnection> waiting) {
+        runQueue.wake(waiting.removeFirst());
         return true;
     }
 
