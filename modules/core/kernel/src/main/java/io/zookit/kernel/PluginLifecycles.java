@@ -16,10 +16,8 @@ final class PluginLifecycles {
     private PluginLifecycles() {}
 
     /** Registers a plugin to be closed with the server, whether or not it gets started. */
-    static void closeWith(DiscoveredPlugin plugin, Lifecycle living, ClosingStack running, TimeLimitedCalls calls) {
-        ContextLoader context = ContextLoader.of(plugin.provider());
-        running.push(
-                () -> calls.call(plugin, "close", () -> inContext(plugin, context, living::close, "failed to close")));
+    static void closeWith(DiscoveredPlugin plugin, Runnable close, ClosingStack running, TimeLimitedCalls calls) {
+        running.push(() -> calls.call(plugin, "close", () -> inContext(plugin, close, "failed to close")));
     }
 
     /**
@@ -51,19 +49,18 @@ final class PluginLifecycles {
      */
     static void startOptional(
             DiscoveredPlugin plugin, Runnable start, Runnable close, ClosingStack running, TimeLimitedCalls calls) {
-        ContextLoader context = ContextLoader.of(plugin.provider());
-        running.push(() -> calls.call(plugin, "close", () -> inContext(plugin, context, close, "failed to close")));
+        closeWith(plugin, close, running, calls);
         Thread starting = calls.call(
                 plugin,
                 "start",
-                () -> inContext(plugin, context, start, "failed to start; the server continues without the plugin"));
+                () -> inContext(plugin, start, "failed to start; the server continues without the plugin"));
         if (starting.isAlive()) {
             running.push(starting::interrupt);
         }
     }
 
-    private static void inContext(DiscoveredPlugin plugin, ContextLoader context, Runnable step, String failed) {
-        ClassLoader before = context.enter();
+    private static void inContext(DiscoveredPlugin plugin, Runnable step, String failed) {
+        ClassLoader before = ContextLoader.of(plugin.provider()).enter();
         try {
             step.run();
         } catch (Throwable failure) {

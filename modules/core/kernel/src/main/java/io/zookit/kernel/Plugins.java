@@ -430,7 +430,8 @@ public final class Plugins {
         });
         // Register every plugin for closing before starting any. The Lifecycle contract requires a plugin to be closed
         // even if another plugin's failure prevents it from starting.
-        lifecycles.forEach((plugin, lifecycle) -> PluginLifecycles.closeWith(plugin, lifecycle, running, calls()));
+        lifecycles.forEach(
+                (plugin, lifecycle) -> PluginLifecycles.closeWith(plugin, lifecycle::close, running, calls()));
         lifecycles.forEach(PluginLifecycles::start);
     }
 

@@ -7,21 +7,11 @@ import java.util.function.Consumer;
 /**
  * Calls non-essential plugins with a timeout. Each call runs on its own thread, and the caller waits only for a bounded
  * time.
+ *
+ * @param timeoutMillis the maximum time to wait for a call
+ * @param log receives a message for each call that takes longer
  */
-public final class TimeLimitedCalls {
-    private final ThreadFactory threads;
-    private final long timeoutMillis;
-    private final Consumer<String> log;
-
-    /**
-     * @param timeoutMillis the maximum time to wait for a call
-     * @param log receives a message for each call that takes longer
-     */
-    public TimeLimitedCalls(ThreadFactory threads, long timeoutMillis, Consumer<String> log) {
-        this.threads = threads;
-        this.timeoutMillis = timeoutMillis;
-        this.log = log;
-    }
+public record TimeLimitedCalls(ThreadFactory threads, long timeoutMillis, Consumer<String> log) {
 
     /**
      * Runs a plugin call and waits until it finishes or times out.

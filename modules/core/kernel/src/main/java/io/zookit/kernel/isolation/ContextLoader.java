@@ -11,20 +11,11 @@ import java.util.function.Supplier;
  * {@code ServiceLoader.load(type)}, {@code DriverManager}, JNDI, the XML factories and many libraries use the context
  * class loader, and the server's own loader cannot see plugin classes.
  */
-public final class ContextLoader {
-    private final ClassLoader loader;
-
-    public ContextLoader(ClassLoader loader) {
-        this.loader = loader;
-    }
+public record ContextLoader(ClassLoader loader) {
 
     /** Returns the instance for a provider's class loader. */
     public static ContextLoader of(PluginProvider<?> provider) {
         return new ContextLoader(provider.getClass().getClassLoader());
-    }
-
-    public ClassLoader loader() {
-        return loader;
     }
 
     /** Runs plugin code with the plugin's context class loader. */

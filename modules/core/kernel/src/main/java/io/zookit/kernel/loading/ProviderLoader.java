@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 public final class ProviderLoader {
     private static final int FAILURES_MAX = 20;
 
+    private static final int CAUSES_MAX = 20;
+
     private final List<DiscoveredPlugin> candidates = new ArrayList<>();
     private final List<Problem> problems;
     /** The prefix of messages about a provider that cannot be instantiated. */
@@ -127,12 +129,8 @@ public final class ProviderLoader {
     private static Throwable rootOf(Throwable broken) {
         Throwable root = broken;
         // The bound guards against a cyclic chain of causes.
-        for (int depth = 0; depth < 20; depth++) {
-            Throwable cause = root.getCause();
-            if (cause == null) {
-                return root;
-            }
-            root = cause;
+        for (int depth = 0; depth < CAUSES_MAX && root.getCause() != null; depth++) {
+            root = root.getCause();
         }
         return root;
     }
