@@ -1,5 +1,6 @@
-package io.zookit.wire;
+package io.zookit.relay;
 
+import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.zookit.wire;
+package io.zookit.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
