@@ -327,16 +327,10 @@ public final class QuorumCodec {
             }
             case QuorumMessage.MemberUpdate update -> writeMembers(writer, MEMBER_UPDATE, List.of(update.state()));
             case QuorumMessage.MemberStates states -> writeMembers(writer, MEMBER_STATES, states.members());
-            case QuorumMessage.LeaderTransfer transfer -> {
-                writeHeader(writer, LEADER_TRANSFER, NO_ZXID, Long.BYTES);
-                writer.writeLong(transfer.successor());
-                writeNoIds(writer);
-            }
-            case QuorumMessage.CommitAndActivate activate -> {
-                writeHeader(writer, COMMIT_AND_ACTIVATE, activate.zxid(), 8);
-                writer.writeLong(activate.designatedLeader());
-                writeNoIds(writer);
-            }
+            case QuorumMessage.LeaderTransfer transfer ->
+                writeLong(writer, LEADER_TRANSFER, NO_ZXID, transfer.successor());
+            case QuorumMessage.CommitAndActivate activate ->
+                writeLong(writer, COMMIT_AND_ACTIVATE, activate.zxid(), activate.designatedLeader());
             case QuorumMessage.InformAndActivate activate -> {
                 writeHeader(writer, INFORM_AND_ACTIVATE, activate.zxid(), 8 + activate.txn().length);
                 writer.writeLong(activate.designatedLeader());
@@ -396,6 +390,12 @@ public final class QuorumCodec {
     private static void writeInt(JuteWriter writer, int type, long zxid, int value) {
         writeHeader(writer, type, zxid, 4);
         writer.writeInt(value);
+        writeNoIds(writer);
+    }
+
+    private static void writeLong(JuteWriter writer, int type, long zxid, long value) {
+        writeHeader(writer, type, zxid, Long.BYTES);
+        writer.writeLong(value);
         writeNoIds(writer);
     }
 

@@ -61,8 +61,15 @@ public sealed interface QuorumMessage {
     /** Leader to learner: a quorum has the history, and the learner may start serving. */
     record UpToDate() implements QuorumMessage {}
 
+    /** A message that carries a transaction. */
+    sealed interface WithTxn extends QuorumMessage {
+        long zxid();
+
+        byte[] txn();
+    }
+
     /** Leader to follower: log this transaction. */
-    record Proposal(long zxid, byte[] txn) implements QuorumMessage {}
+    record Proposal(long zxid, byte[] txn) implements WithTxn {}
 
     /**
      * Follower to leader: the log is durable up to {@code zxid}. If the counter of the zxid is 0, the message
@@ -74,7 +81,7 @@ public sealed interface QuorumMessage {
     record Commit(long zxid) implements QuorumMessage {}
 
     /** Leader to observer: a committed transaction and its content. */
-    record Inform(long zxid, byte[] txn) implements QuorumMessage {}
+    record Inform(long zxid, byte[] txn) implements WithTxn {}
 
     /**
      * Leader to follower: the reconfiguration is committed and takes effect now.
@@ -85,7 +92,7 @@ public sealed interface QuorumMessage {
     record CommitAndActivate(long zxid, long designatedLeader) implements QuorumMessage {}
 
     /** Leader to observer: combines {@link Inform} and {@link CommitAndActivate}. */
-    record InformAndActivate(long zxid, long designatedLeader, byte[] txn) implements QuorumMessage {}
+    record InformAndActivate(long zxid, long designatedLeader, byte[] txn) implements WithTxn {}
 
     /** Leader to learner: a heartbeat. {@code zxid} is the leader's last proposed zxid. */
     record Ping(long zxid) implements QuorumMessage {}

@@ -29,12 +29,9 @@ final class LinkCounts {
 
     void countSent(QuorumMessage message) {
         sent++;
-        lastZxid = switch (message) {
-            case QuorumMessage.Inform inform -> inform.zxid();
-            case QuorumMessage.InformAndActivate inform -> inform.zxid();
-            case QuorumMessage.Proposal proposal -> proposal.zxid();
-            default -> lastZxid;
-        };
+        if (message instanceof QuorumMessage.WithTxn transaction) {
+            lastZxid = transaction.zxid();
+        }
     }
 
     /** Resets the counters. */

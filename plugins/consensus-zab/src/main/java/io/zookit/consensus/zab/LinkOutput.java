@@ -62,13 +62,10 @@ final class LinkOutput {
 
     /** Returns the payload size of a packet, excluding its header. */
     static int bytes(QuorumMessage message) {
-        return switch (message) {
-            case QuorumMessage.Proposal proposal -> proposal.txn().length;
-            case QuorumMessage.Inform inform -> inform.txn().length;
-            case QuorumMessage.InformAndActivate inform -> inform.txn().length;
-            case QuorumMessage.Request request -> request.body().length;
-            default -> 0;
-        };
+        if (message instanceof QuorumMessage.WithTxn transaction) {
+            return transaction.txn().length;
+        }
+        return message instanceof QuorumMessage.Request request ? request.body().length : 0;
     }
 
     /** Returns the number of queued packets. */
