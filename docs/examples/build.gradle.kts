@@ -38,6 +38,10 @@ tasks.compileJava {
     options.release = 25
     // The server reports this as the plugin's version.
     options.javaModuleVersion = version.toString()
+    // Lets module-info.java require a library that declares no module name, by the name of its jar.
+    // Remove these two lines if the compiler rejects an indirect dependency as a module.
+    modularity.inferModulePath = false
+    options.compilerArgumentProviders.add(CommandLineArgumentProvider { listOf("--module-path", classpath.asPath) })
 }
 
 val pluginDirectory = tasks.register<Sync>("pluginDirectory") {

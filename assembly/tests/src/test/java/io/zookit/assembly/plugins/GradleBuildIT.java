@@ -10,8 +10,10 @@ import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Running;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +61,22 @@ class GradleBuildIT {
                 script);
     }
 
+    private static void addLibraryWithoutModuleName(Path project) throws IOException {
+        Files.writeString(
+                project.resolve("build.gradle.kts"),
+                "dependencies { implementation(\"javax.inject:javax.inject:1\") }\n",
+                StandardOpenOption.APPEND);
+        Path module = project.resolve("src/main/java/module-info.java");
+        Files.writeString(module, Files.readString(module).replaceFirst("}\\s*$", "requires javax.inject; }"));
+    }
+
     private void assertPasses(Path project, String... tests) throws Exception {
-        type(project, GUIDE.block("cp \"$KIT\"/docs/examples/build.gradle.kts"));
+        List<String> commands = GUIDE.block("cp \"$KIT\"/docs/examples/build.gradle.kts")
+                .lines()
+                .toList();
+        type(project, commands.getFirst());
+        addLibraryWithoutModuleName(project);
+        type(project, commands.getLast());
         List<Path> reports = Distribution.list(project.resolve("target/test-results/test"));
         for (String test : tests) {
             Path report = reports.stream()

@@ -78,7 +78,8 @@ final class PluginNewCommand extends ToolCommand {
                 artifacts.filter(url -> "file".equals(url.getScheme())).isPresent();
         files.put(
                 ".gitignore",
-                ("/target/\n" + (isLocal ? "/" + MAVEN_OPTIONS + "\n" : "")).getBytes(StandardCharsets.UTF_8));
+                ("/.gradle/\n/target/\n" + (isLocal ? "/" + MAVEN_OPTIONS + "\n" : ""))
+                        .getBytes(StandardCharsets.UTF_8));
         artifacts.ifPresent(url -> files.put(
                 MAVEN_OPTIONS, ("-Dzookit.repository=" + url.toASCIIString() + "\n").getBytes(StandardCharsets.UTF_8)));
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
