@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.zookit.spi.storage.RemoteStorageProvider;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageProvider;
@@ -106,6 +107,10 @@ public abstract class StorageFilesContract {
     @BeforeEach
     @Remedy("Commit in sync() and put(), and find the existing data in open().")
     void theDataIsInTheDirectories() throws IOException {
+        require(
+                !(provider() instanceof RemoteStorageProvider),
+                "a remote storage has no files",
+                "Replace this test with one that extends RemoteStorageContract.");
         new LocalDataCheck((data, log) -> PluginUnderTest.create(provider(), settings(), data, log)).run(directory);
     }
 

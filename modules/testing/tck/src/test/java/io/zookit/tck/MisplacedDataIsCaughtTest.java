@@ -105,6 +105,21 @@ class MisplacedDataIsCaughtTest {
     }
 
     @Test
+    void aRemoteStorageIsReferredToItsOwnContract() {
+        StorageFilesContract files = new StorageFilesContract() {
+            @Override
+            protected StorageProvider provider() {
+                return new MemoryDatabase(RemoteBug.NONE);
+            }
+        };
+
+        String remedy = assertThrows(RuleViolation.class, files::theDataIsInTheDirectories)
+                .remedy();
+
+        assertTrue(remedy.contains("RemoteStorageContract"), remedy);
+    }
+
+    @Test
     void anotherRuleThatFailsForThatReasonNamesItToo() throws Throwable {
         ByteStorageContract contract = byteContract(Mistake.ONE_FIXED_PLACE);
         Method rule = ByteStorageContract.class.getDeclaredMethod("appendedBytesAreReadUnchanged");
