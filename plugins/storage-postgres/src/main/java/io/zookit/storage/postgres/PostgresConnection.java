@@ -30,39 +30,39 @@ record PostgresConnection(Connection connection, String name) implements RemoteC
 
     @Override
     public String lease() throws SQLException {
-        try (ResultSet rows = query("SELECT lease FROM zookit_leases WHERE name = ?", name)) {
+        try (ResultSet rows =
+                prepare("SELECT lease FROM zookit_leases WHERE name = ?", name).executeQuery()) {
             return rows.next() ? rows.getString(1) : "";
         }
     }
 
     @Override
     public boolean replaceLease(String expected, String next) throws SQLException {
-        return expected.isEmpty()
-                ? hasRow("INSERT INTO zookit_leases VALUES (?, ?) ON CONFLICT DO NOTHING RETURNING 1", name, next)
-                : hasRow(
-                        "UPDATE zookit_leases SET lease = ? WHERE name = ? AND lease = ? RETURNING 1",
-                        next,
-                        name,
-                        expected);
+        if (expected.isEmpty()) {
+            return changesRow("INSERT INTO zookit_leases VALUES (?, ?) ON CONFLICT DO NOTHING", name, next);
+        }
+        return changesRow("UPDATE zookit_leases SET lease = ? WHERE name = ? AND lease = ?", next, name, expected);
     }
 
     @Override
     public boolean append(String lease, String blob, long offset, byte[] bytes) throws SQLException {
-        String sql = "INSERT INTO zookit_parts SELECT name, ?, ?, ? " + LOCKED_LEASE + " RETURNING 1";
-        return hasRow(sql, blob, offset, bytes, name, lease);
+        String sql = "INSERT INTO zookit_parts SELECT name, ?, ?, ? " + LOCKED_LEASE;
+        return changesRow(sql, blob, offset, bytes, name, lease);
     }
 
     @Override
     public boolean truncate(String lease, String blob, long length) throws SQLException {
         String sql = "WITH owner AS (SELECT 1 " + LOCKED_LEASE + "), deleted AS (DELETE FROM zookit_parts"
                 + " WHERE name = ? AND blob = ? AND start >= ? AND EXISTS (TABLE owner)) TABLE owner";
-        return hasRow(sql, name, lease, name, blob, length);
+        try (ResultSet rows = prepare(sql, name, lease, name, blob, length).executeQuery()) {
+            return rows.next();
+        }
     }
 
     @Override
     public Map<String, Long> lengths() throws SQLException {
         Map<String, Long> lengths = new HashMap<>();
-        try (ResultSet rows = query(LENGTHS, name)) {
+        try (ResultSet rows = prepare(LENGTHS, name).executeQuery()) {
             while (rows.next()) {
                 lengths.put(rows.getString(1), rows.getLong(2));
             }
@@ -76,7 +76,8 @@ record PostgresConnection(Connection connection, String name) implements RemoteC
         String sql =
                 "SELECT start, bytes FROM zookit_parts WHERE name = ? AND blob = ? AND start >= ? AND start < ? ORDER BY start";
         ByteArrayOutputStream part = new ByteArrayOutputStream();
-        try (ResultSet rows = query(sql, name, blob, offset, offset + READ_BYTES)) {
+        try (ResultSet rows =
+                prepare(sql, name, blob, offset, offset + READ_BYTES).executeQuery()) {
             while (rows.next() && rows.getLong(1) == offset + part.size()) {
                 part.writeBytes(rows.getBytes(2));
             }
@@ -85,20 +86,20 @@ record PostgresConnection(Connection connection, String name) implements RemoteC
     }
 
     /** The driver returns the result only after the commit. */
-    private boolean hasRow(String sql, Object... parameters) throws SQLException {
-        try (ResultSet rows = query(sql, parameters)) {
-            return rows.next();
+    private boolean changesRow(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = prepare(sql, parameters)) {
+            return statement.executeUpdate() == 1;
         }
     }
 
-    /** After a failure, the statement is closed with the connection. */
-    private ResultSet query(String sql, Object... parameters) throws SQLException {
+    /** The statement is closed with its result or, after a failure, with the connection. */
+    private PreparedStatement prepare(String sql, Object... parameters) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         statement.closeOnCompletion();
         for (int i = 0; i < parameters.length; i++) {
             statement.setObject(i + 1, parameters[i]);
         }
-        return statement.executeQuery();
+        return statement;
     }
 
     @Override
