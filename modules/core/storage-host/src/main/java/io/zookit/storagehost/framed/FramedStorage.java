@@ -1,6 +1,7 @@
 package io.zookit.storagehost.framed;
 
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
@@ -49,9 +50,9 @@ public final class FramedStorage implements Storage {
         this(plugin, data, logDirectory, clock, damage -> {}, () -> {});
     }
 
-    /** Creates the unopened storage of a plugin that needs no directories. */
-    public FramedStorage(ByteStorage plugin, String location, ServerClock clock) {
-        this(plugin, Path.of(""), Path.of(""), clock);
+    /** Creates the unopened storage on blobs that are not in a directory. */
+    public FramedStorage(BlobStore blobs, String location, ServerClock clock) {
+        this(new ValueLayout.DefaultValues(blobs, blobs), Path.of(""), Path.of(""), clock);
         remoteLocation = location;
     }
 

@@ -29,8 +29,8 @@ final class ValueLayout {
     private final PluginCalls calls;
     private boolean recorded;
 
-    /** Reads the values in the default way. */
-    private record DefaultValues(BlobStore log, BlobStore snapshots) implements ByteStorage {
+    /** Stores the values in the default way, and needs no opening. */
+    record DefaultValues(BlobStore log, BlobStore snapshots) implements ByteStorage {
         @Override
         public void open(Path dataDirectory, Path logDirectory) {}
 

@@ -1,13 +1,11 @@
 package io.zookit.storagehost.remote;
 
 import io.zookit.spi.storage.BlobStore;
-import io.zookit.spi.storage.ByteStorage;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** One numbered copy of the data in a database, as a byte storage. The log and the snapshots share its blobs. Thread-safe. */
-record RemoteBlobs(Access database, long copy) implements ByteStorage, BlobStore {
+/** One numbered copy of the data in a database. The log and the snapshots share its blobs. Thread-safe. */
+record RemoteBlobs(Access database, long copy) implements BlobStore {
     /** The blobs of all copies. */
     interface Access {
         /** Returns the length of each blob. Unless {@code isListing} is true, the result may be that of an earlier call. */
@@ -61,20 +59,4 @@ record RemoteBlobs(Access database, long copy) implements ByteStorage, BlobStore
     private String blob(String name) {
         return copy + "/" + name;
     }
-
-    @Override
-    public void open(Path dataDirectory, Path logDirectory) {}
-
-    @Override
-    public BlobStore log() {
-        return this;
-    }
-
-    @Override
-    public BlobStore snapshots() {
-        return this;
-    }
-
-    @Override
-    public void close() {}
 }
