@@ -166,6 +166,7 @@ class PostgresIT {
         Waiting.until(() -> isAlive(port), second::text);
         assertEquals(200, probe(admin, "/livez"));
         assertEquals(503, probe(admin, "/readyz"));
+        tool("status", "--server", first.connectString() + ",127.0.0.1:" + port).expect(0, "a standby takes over");
 
         // A frozen process still accepts connections, on which a client would wait for half of its session timeout.
         Link link = own(Link.to(first.clientPort()));
@@ -276,7 +277,8 @@ class PostgresIT {
         server.startAgain();
         assertEquals(3, server.process().exitCode());
         assertTrue(server.process().text().contains("zkTool.sh salvage"), server.text());
-        tool("verify", server.configuration()).expect(1, "has lost acknowledged writes");
+        assertFalse(server.process().text().contains("--restored"), server.text());
+        tool("verify", server.configuration()).expect(1, "has lost acknowledged writes", "backup of the database");
         tool("salvage", "--yes", server.configuration()).expect(0, "The old data is kept in copy 1 of postgresql://");
         server.startAgain();
         server.process().awaitLine(Member.READY);

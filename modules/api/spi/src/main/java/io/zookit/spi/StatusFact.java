@@ -26,11 +26,4 @@ public sealed interface StatusFact {
      * @param secure whether it uses TLS
      */
     record Console(int port, boolean secure) implements StatusFact {}
-
-    /**
-     * The database that has the server's data. The server adds this fact for a remote storage.
-     *
-     * @param location a description without a password
-     */
-    record Database(String location) implements StatusFact {}
 }

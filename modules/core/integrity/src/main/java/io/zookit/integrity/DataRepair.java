@@ -78,7 +78,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /**
-     * Records that the storage may be served only under a lease. Call this before the pipeline is built.
+     * Records that the storage may be served only under a lease. Call this before {@link #open}.
      *
      * @param terms returns 0 without a valid lease, and otherwise a positive number that changes after each lapse. It must not block. If it
      *     throws, the server stops
@@ -220,7 +220,7 @@ public final class DataRepair implements AutoCloseable {
     /** Makes a member wait for a repair on an empty storage, or throws if there is no other member to copy from. */
     private void onStateLost(Damage damage, InspectedData data, boolean checkFindsDamage) {
         MemberRecord values = data.values();
-        String message = damage.text() + ". " + options.remedy(values);
+        String message = damage.text() + ". " + options.remedy(values, lease != null);
         if (!options.hasPeers(values)) {
             throw new CorruptStorageException(message);
         }

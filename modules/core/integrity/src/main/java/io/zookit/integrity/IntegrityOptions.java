@@ -23,7 +23,10 @@ public record IntegrityOptions(int members, boolean autoRepair) {
     }
 
     /** Returns what follows the loss of state, or what the operator can do, as sentences without the final period. */
-    public String remedy(MemberRecord record) {
+    public String remedy(MemberRecord record, boolean isInDatabase) {
+        if (isInDatabase) {
+            return "Restore a current backup of the database. If there is none, zkTool.sh salvage CONFIG continues with the readable data and keeps the old copy";
+        }
         return remedyForDamage(record)
                 + (record.hasDiverged()
                         ? ""

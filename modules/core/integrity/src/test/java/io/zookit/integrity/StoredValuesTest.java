@@ -52,10 +52,17 @@ class StoredValuesTest {
     @Test
     void theRemedyDependsOnWhetherAnotherVoterHasTheData() {
         storage.putText(StoredValue.MEMBERSHIP.key(), ONE_VOTER);
-        assertTrue(new IntegrityOptions(1, true).remedy(read()).contains("zkTool.sh force-quorum"));
+        assertTrue(new IntegrityOptions(1, true).remedy(read(), false).contains("zkTool.sh force-quorum"));
         storage.putText(StoredValue.MEMBERSHIP.key(), TWO_VOTERS);
-        assertTrue(new IntegrityOptions(1, true).remedy(read()).contains("copies theirs"));
-        assertTrue(new IntegrityOptions(1, false).remedy(read()).contains("zkTool.sh resync"));
-        assertTrue(new IntegrityOptions(0, true).remedy(read()).contains("zkTool.sh salvage"));
+        assertTrue(new IntegrityOptions(1, true).remedy(read(), false).contains("copies theirs"));
+        assertTrue(new IntegrityOptions(1, false).remedy(read(), false).contains("zkTool.sh resync"));
+        assertTrue(new IntegrityOptions(0, true).remedy(read(), false).contains("zkTool.sh salvage"));
+    }
+
+    @Test
+    void theRemedyForADatabaseNamesNoFilesAndNoOptionForFiles() {
+        String remedy = new IntegrityOptions(0, true).remedy(read(), true);
+        assertTrue(remedy.contains("zkTool.sh salvage CONFIG"), remedy);
+        assertTrue(!remedy.contains("--restored") && !remedy.contains("file"), remedy);
     }
 }

@@ -49,6 +49,7 @@ record LockedData(DataDirectory directory, DirectoryStorageLocation location, Da
         DataRepair repair = new DataRepair(
                 toInspect(directory, server.surroundings(), options, plugins.storage()), location, options);
         running.push(repair::close);
+        plugins.remoteStorage().ifPresent(remote -> repair.requireLease(remote::leaseTerm));
         repair.open();
         // A tool may have held the lock until now.
         directory.requireNoPendingCommand();

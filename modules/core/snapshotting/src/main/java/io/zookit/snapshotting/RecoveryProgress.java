@@ -10,15 +10,9 @@ public final class RecoveryProgress {
     private final AtomicLong znodes = new AtomicLong();
     private volatile long transactions;
     private volatile long zxid;
-    private volatile boolean awaitsLease;
 
     /** Creates an instance that shows no progress. */
     public RecoveryProgress() {}
-
-    /** Records whether the recovery has to wait for a database, or for another server that uses it. */
-    public void awaitsLease(boolean awaits) {
-        awaitsLease = awaits;
-    }
 
     /** Starts a recovery whose log ends at the given zxid. */
     public void begin(long logZxid) {
@@ -51,8 +45,6 @@ public final class RecoveryProgress {
                 ? ""
                 : transactions + " transactions of the log, up to " + Zxid.text(zxid) + " of " + Zxid.text(lastZxid);
         String both = snapshot + (snapshot.isEmpty() || log.isEmpty() ? "" : " and ") + log;
-        return awaitsLease
-                ? "waiting for the lease of the database"
-                : "reading the stored state" + (both.isEmpty() ? "" : ": " + both);
+        return "reading the stored state" + (both.isEmpty() ? "" : ": " + both);
     }
 }

@@ -3,10 +3,8 @@ package io.zookit.storagehost;
 import io.zookit.config.Config;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginContext;
-import io.zookit.spi.StatusFact;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
-import io.zookit.spi.storage.RemoteByteStorage;
 import io.zookit.spi.storage.RemoteStorageProvider;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -16,7 +14,6 @@ import io.zookit.storagehost.codec.EncodedStorage;
 import io.zookit.storagehost.remote.RemoteStorage;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Builds what the server provides on top of any storage plugin. */
@@ -34,9 +31,7 @@ public final class StorageAdapters {
     /** @param unreported supplies the context of each further instance that reads the intact half of a damaged storage */
     public static Storage create(StorageProvider provider, PluginContext context, Supplier<PluginContext> unreported) {
         if (provider instanceof RemoteStorageProvider remote) {
-            RemoteByteStorage plugin = remote.remoteStorage(context);
-            context.statusFact(() -> Optional.of(new StatusFact.Database(plugin.location())));
-            return new RemoteStorage(plugin, context);
+            return new RemoteStorage(remote.remoteStorage(context), context);
         }
         if (!(provider instanceof ByteStorageProvider bytes)) {
             return provider.create(context);

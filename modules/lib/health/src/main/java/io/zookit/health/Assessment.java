@@ -134,7 +134,9 @@ final class Assessment {
     }
 
     private boolean isVoter(Observation server) {
-        if (config == null) {
+        if (config == null && Findings.isOnDatabase(leader == null ? null : leader.report())) {
+            return server.equals(leader);
+        } else if (config == null) {
             return server.report().checks().waitCause() != JoinFailure.DUPLICATE_ID
                     && !server.hasRole(Role.OBSERVER)
                     && (!server.hasRole(Role.STANDALONE) || server.equals(leader));
@@ -281,7 +283,7 @@ final class Assessment {
     private boolean isPartialView() {
         return config == null
                 && observations.size() < ASSUMED_MEMBERS_MIN
-                && observations.stream().allMatch(it -> it.report().details().database() == null)
+                && observations.stream().noneMatch(it -> Findings.isOnDatabase(it.report()))
                 && (leader == null || !leader.hasRole(Role.STANDALONE));
     }
 
@@ -379,7 +381,9 @@ final class Assessment {
             return "Writes that add data are rejected: every serving member has a full disk.";
         }
         if (leader != null && leader.hasRole(Role.STANDALONE)) {
-            return "The server is standalone and tolerates no failure.";
+            return count(members, MemberState.STANDBY) > 0
+                    ? "The server is standalone, and a standby takes over if it fails."
+                    : "The server is standalone and tolerates no failure.";
         }
         int spare = tolerance.getAsInt();
         long serving = inQuorum.stream().filter(Member::voter).count();

@@ -63,6 +63,11 @@ public final class Findings {
                 && member.report().role() == Role.FOLLOWER;
     }
 
+    /** Returns whether a server keeps its data in a database. Other servers can then only be its standbys. */
+    static boolean isOnDatabase(@Nullable MemberStatus report) {
+        return report != null && report.details().database() != null;
+    }
+
     private static boolean isAtRisk(MemberStatus report) {
         return report.data().integrity() == Integrity.AT_RISK;
     }
@@ -71,7 +76,7 @@ public final class Findings {
         String state = report.role() == Role.STANDALONE
                 ? "runs standalone, without its server.N entries"
                 : "is running but has no leader";
-        if (report.details().database() != null) {
+        if (isOnDatabase(report)) {
             state = "has no lease of its database. Its log has the cause";
         } else if (report.awaitsRepair()) {
             Long readable = report.data().readableZxid();
@@ -182,11 +187,16 @@ public final class Findings {
                 }
             }
             case LEADERLESS -> problems.add(describeLeaderless(report));
+            case STANDBY -> {
+                if (!isOnDatabase(leader)) {
+                    problems.add("is a standby, but no listed server has the lease of its database");
+                }
+            }
             case UNKNOWN -> problems.add("cannot be queried" + detail);
             case STARTING, DOWN, UNREACHABLE ->
                 problems.add("is " + member.state().text() + detail
                         + (connected ? ", but still connected to the leader" : "")
-                        + (leader == null ? "" : nextStep(member, config, connected)));
+                        + (leader == null || isOnDatabase(leader) ? "" : nextStep(member, config, connected)));
         }
         if (report.checks().waitCause() == JoinFailure.DUPLICATE_ID) {
             problems.add("is a second server with the id " + report.id());

@@ -42,8 +42,10 @@ final class MemberProbe {
         }
         Optional<String> progress = srvr.progress();
         if (progress.isPresent()) {
-            MemberStatus starting = MemberStatusCodec.of(MemberState.STARTING, null, null);
-            return Observation.of(server, starting, MemberStatusCodec.printable(progress.get()));
+            boolean isStandby = progress.get().equals(SrvrResponse.STANDBY);
+            MemberStatus waiting =
+                    MemberStatusCodec.of(isStandby ? MemberState.STANDBY : MemberState.STARTING, null, null);
+            return Observation.of(server, waiting, MemberStatusCodec.printable(progress.get()));
         }
         Optional<MemberStatus> extended = version == null || srvr.isZookit()
                 ? MemberStatus.parse(tryCommand(server, MemberStatus.COMMAND))

@@ -457,6 +457,31 @@ class StatusCollectorTest {
     }
 
     @Test
+    void aStandbyIsNoProblemWhileTheOwnerOfTheDatabaseServes() throws InterruptedException {
+        addZookit(
+                "zk1:2181",
+                new MembResponse()
+                        .set("state", MemberState.SERVING)
+                        .set("role", "standalone")
+                        .set("database", "db"));
+        network.servers.put("zk2:2181", command -> NOT_SERVING + "standby\n");
+        EnsembleStatus status = collect("zk1,zk2");
+        assertEquals(Health.HEALTHY, status.health());
+        assertEquals(MemberState.STANDBY, status.members().getLast().state());
+        assertEquals("The server is standalone, and a standby takes over if it fails.", status.summary());
+
+        status = collect("zk2");
+        assertEquals(Health.UNKNOWN, status.health());
+        assertProblems(status, "zk2:2181 is a standby, but no listed server has the lease of its database.");
+
+        network.servers.put("zk2:2181", command -> NOT_SERVING + "waiting for its database\n");
+        status = collect("zk1,zk2,zk3");
+        assertEquals(Health.DEGRADED, status.health());
+        assertProblems(
+                status, "zk2:2181 is starting (waiting for its database).", "zk3:2181 is down (connection refused).");
+    }
+
+    @Test
     void resourceProblemsDegradeTheHealth() throws InterruptedException {
         addHealthyEnsemble();
         addZookit(

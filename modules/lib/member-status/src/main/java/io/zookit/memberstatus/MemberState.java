@@ -10,6 +10,9 @@ public enum MemberState {
     LEADERLESS,
     /** The member is loading its data. */
     STARTING,
+    /** The server waits to take over a database whose lease another server holds. */
+    STANDBY,
+
     /** The host refuses the connection, so no server is running there. */
     DOWN,
     /** There is no response: the host is lost, the network is partitioned, or the process is frozen. */

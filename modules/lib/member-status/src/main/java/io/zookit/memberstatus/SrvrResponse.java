@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * is missing or malformed, as in the response of a server that is not serving.
  */
 public record SrvrResponse(String text) {
+    /** The {@link #progress} of a server in the state {@link MemberState#STANDBY}. Tools compare it, so it must not change. */
+    public static final String STANDBY = "standby";
+
     /** Returns whether this is the response of a ZooKeeper server, serving or not, that allows the command. */
     public boolean isValid() {
         return version() != null || text.startsWith("This ZooKeeper instance is not currently serving requests");

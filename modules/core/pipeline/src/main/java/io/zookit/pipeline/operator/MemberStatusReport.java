@@ -188,10 +188,7 @@ public record MemberStatusReport(
                 heapLimit == 0 ? null : heap.ownHeadroomBytes(),
                 heapLimit == 0 ? null : heapLimit,
                 disk == Long.MAX_VALUE || facts.dataState().awaitsRepair() ? null : disk,
-                pluginFacts(StatusFact.Database.class)
-                        .map(StatusFact.Database::location)
-                        .findFirst()
-                        .orElse(null),
+                repair.lease() == null ? null : repair.storage().location(),
                 boxed(facts.snapshots().historySeconds()),
                 minDaysAsSeconds(metrics, "certificate_days_left"),
                 minDaysAsSeconds(metrics, "quorum_certificate_days_left"),

@@ -42,6 +42,9 @@ final class LeasedDatabase implements RemoteBlobs.Access {
     private volatile LeaseRecord lease = LeaseRecord.NONE;
     private volatile Validity validity = new Validity(0, Long.MIN_VALUE);
 
+    /** Until when the last sight of another owner's lease shows that the database is reachable. */
+    private volatile long standbyUntilMillis = Long.MIN_VALUE;
+
     /** Why this owner can no longer use the database. */
     private volatile @Nullable StorageException failure;
 
@@ -101,6 +104,7 @@ final class LeasedDatabase implements RemoteBlobs.Access {
             latestSeen = isOutdated ? latestSeen : seen;
             long heldMillis = Math.max(seen.millis(), latestSeen.millis());
             if (seen.owner() != owner && nowMillis - seenMillis < heldMillis + heldMillis / 4) {
+                standbyUntilMillis = nowMillis + leaseMillis;
                 connection.pause();
             } else {
                 LeaseRecord next = seen.completed(open).next(owner, leaseMillis);
@@ -125,6 +129,11 @@ final class LeasedDatabase implements RemoteBlobs.Access {
                 seenMillis = clock.monotonicMillis();
             }
         }
+    }
+
+    /** Returns whether {@link #acquire} has recently read the lease of another owner. Never blocks. */
+    boolean isStandby() {
+        return clock.monotonicMillis() < standbyUntilMillis;
     }
 
     private void extend(long sentMillis) {
@@ -280,13 +289,9 @@ final class LeasedDatabase implements RemoteBlobs.Access {
             }
             long generation = Math.max(stored.generation(), lease.generation()) + 1;
             long copy = stored.completed(open).copy();
-            LeaseRecord next = new LeaseRecord(
-                    owner,
-                    generation,
-                    Math.max(stored.millis(), leaseMillis),
-                    stored.hasData(),
-                    copy,
-                    stored.hasLostWrites() || hasFoundLoss);
+            long millis = Math.max(stored.millis(), leaseMillis);
+            boolean isMarked = stored.hasLostWrites() || hasFoundLoss;
+            LeaseRecord next = new LeaseRecord(owner, generation, millis, stored.hasData(), copy, isMarked);
             if (open.replaceLease(stored.text(), next.text())) {
                 lease = next;
                 verify(open);

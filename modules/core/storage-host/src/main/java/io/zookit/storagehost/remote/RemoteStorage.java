@@ -44,11 +44,7 @@ public final class RemoteStorage implements ForwardingStorage {
         this.context = context;
         this.database =
                 new LeasedDatabase(plugin, context.random().nextLong(1, OWNER_BOUND), context.clock(), Thread::sleep);
-        this.wrapped = framed(database, 0);
-    }
-
-    private FramedStorage framed(RemoteBlobs.Access access, long copy) {
-        return new FramedStorage(new RemoteBlobs(access, copy), plugin.location(), context.clock());
+        this.wrapped = new FramedStorage(blobs(), plugin.location(), context.clock());
     }
 
     @Override
@@ -72,7 +68,8 @@ public final class RemoteStorage implements ForwardingStorage {
         codecs = String.join(".", ids);
     }
 
-    private void checkCodecs(RemoteBlobs blobs) {
+    /** Opens a copy without changing it, unless it has other codecs. */
+    private void read(RemoteBlobs blobs) {
         List<String> names = blobs.names();
         String stored = names.stream()
                 .filter(name -> name.startsWith(CODECS))
@@ -85,6 +82,8 @@ public final class RemoteStorage implements ForwardingStorage {
                             + " in plugin.storage. Use the same value, or convert the data to another name",
                     null);
         }
+        wrapped = new FramedStorage(blobs, plugin.location(), context.clock());
+        wrapped.openForReading();
     }
 
     /** Lets this unopened storage and another one of the same tool, with the same location, be open at the same time. */
@@ -118,6 +117,11 @@ public final class RemoteStorage implements ForwardingStorage {
         return database.term();
     }
 
+    /** Returns whether {@link #awaitLease} reaches the database, and waits only for another owner. Thread-safe, and never blocks. */
+    public boolean isStandby() {
+        return database.isStandby();
+    }
+
     @Override
     public Optional<Storage> lockedView() {
         acquireLease();
@@ -126,9 +130,7 @@ public final class RemoteStorage implements ForwardingStorage {
 
     private synchronized void openForReading() {
         if (wrapped.archive().isEmpty()) {
-            checkCodecs(blobs());
-            wrapped = framed(database, blobs().copy());
-            wrapped.openForReading();
+            read(blobs());
         }
         if (stagedCopy == 0) {
             requireUnmarked(database.lease());
@@ -159,12 +161,11 @@ public final class RemoteStorage implements ForwardingStorage {
     @Override
     public Optional<Storage> readOnlyView() {
         RemoteStorage view = new RemoteStorage(plugin, context);
+        view.codecs = codecs;
         DatabaseView access = newView();
         Runnable opening = () -> {
             LeaseRecord lease = access.open();
-            checkCodecs(new RemoteBlobs(access, lease.copy()));
-            view.wrapped = framed(access, lease.copy());
-            view.wrapped.openForReading();
+            view.read(new RemoteBlobs(access, lease.copy()));
             requireUnmarked(lease);
         };
         return Optional.of(new View(view, opening, access::close));
@@ -181,9 +182,8 @@ public final class RemoteStorage implements ForwardingStorage {
         return stagedCopy;
     }
 
-    /** Makes a complete copy the current one in one transaction. Returns the number of the old copy, unless it had no blobs. */
+    /** Makes a complete copy the current one in one transaction, under the lease. Returns the number of the old copy, unless it had no blobs. */
     public synchronized Optional<Long> switchTo(long copy) {
-        acquireLease();
         long old = database.lease().copy();
         database.switchTo(copy);
         return new RemoteBlobs(database, old).names().isEmpty() ? Optional.empty() : Optional.of(old);

@@ -154,6 +154,22 @@ class LeasedDatabaseTest implements ServerClock {
     }
 
     @Test
+    void aWaitingServerIsAStandbyOnlyWhileItReachesTheDatabase() {
+        var _ = server();
+        LeasedDatabase second = newOwner();
+        long beganMillis = nowMillis;
+        Map<Long, Boolean> isStandby = new TreeMap<>();
+        whileSleeping = () -> {
+            long leases = (nowMillis - beganMillis) / LEASE_MILLIS;
+            isStandby.put(leases, second.isStandby());
+            database.outage = leases == 1 || leases == 2 ? new IOException("refused") : null;
+        };
+        assertFalse(second.isStandby());
+        second.acquire(true);
+        assertEquals(Map.of(0L, true, 1L, false, 2L, false, 3L, true, 4L, true), isStandby);
+    }
+
+    @Test
     void aSuccessorWaitsForTheDurationOfTheOwnersLease() {
         database.lease = new LeaseRecord(77, 5, 60_000, false, 1, false).text();
         long beganMillis = nowMillis;

@@ -23,6 +23,7 @@ public final class DataCheck implements AutoCloseable {
     private static final int READS = 3;
 
     private final IntegrityOptions options;
+    private final boolean isInDatabase;
     private final List<Damage> found = new ArrayList<>();
     private final OpenData opened;
     private final InspectedData data;
@@ -30,6 +31,7 @@ public final class DataCheck implements AutoCloseable {
     /** Opens the storage, and checks the values and the end of the log. */
     public DataCheck(DataDirectory directory) {
         options = IntegritySettings.of(directory.config());
+        isInDatabase = directory.database().isPresent();
         opened = directory.open(OpenData.Access.UNLOCKED);
         data = opened.inspected();
         found.addAll(data.findings());
@@ -101,7 +103,8 @@ public final class DataCheck implements AutoCloseable {
 
     /** Returns the damage, its cost and any remedy. */
     public String advice(Damage damage) {
-        return damage.text() + (damage.cost() == Damage.Cost.STATE ? ". " + options.remedy(data.values()) : "") + ".";
+        String remedy = damage.cost() == Damage.Cost.STATE ? ". " + options.remedy(data.values(), isInDatabase) : "";
+        return damage.text() + remedy + ".";
     }
 
     @Override
