@@ -116,6 +116,10 @@ class AdmissionIT {
                 Znodes.protect(client.zk());
             }
             ensemble.assertConsistent("after the protected write");
+
+            ensemble.awaitLeader().end();
+            ensemble.awaitLeader();
+            ensemble.awaitAll();
         }
     }
 

@@ -3,7 +3,8 @@ package io.zookit.wire;
 /**
  * The two conditions under which an ensemble admits only servers that prove their membership. Members store it, and pass it to each other.
  *
- * @param started whether the ensemble was new, or all its members could give a proof. Only {@code quorum.verifyMembers=false} resets this
+ * @param started whether the ensemble was new, or all its members could give a proof. Only {@code quorum.verifyMembers=false} resets this, or joining
+ *     a member of an older release
  * @param protectsData whether the ensemble has ever withheld data from anonymous clients
  */
 public record AdmissionState(boolean started, boolean protectsData) {

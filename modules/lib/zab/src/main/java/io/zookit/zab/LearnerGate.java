@@ -208,7 +208,10 @@ final class LearnerGate {
             }
         }
         calls.forEach((entry, tokens) -> effects.call(entry, AddressChallenge.of(members.self(), tokens)));
-        if (isQuorum(applicant -> applicant.refusal == AdmissionRefusal.UNSUPPORTED, Membership.NO_SERVER)
+        // Voters that have lost their data would elect a leader without it.
+        Predicate<Applicant> isOlderVoter = applicant ->
+                applicant.refusal == AdmissionRefusal.UNSUPPORTED && roles.isFromCurrentVoter(applicant.withheld);
+        if (isQuorum(isOlderVoter, Membership.NO_SERVER)
                 && !isQuorum(applicant -> applicant.withheld == null, members.self())) {
             roles.resign("a quorum runs Apache ZooKeeper or an earlier release, and needs a leader that admits it");
         }

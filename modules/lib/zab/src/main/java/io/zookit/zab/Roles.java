@@ -2,6 +2,7 @@ package io.zookit.zab;
 
 import io.zookit.model.Check;
 import io.zookit.wire.JoinFailure;
+import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
@@ -127,9 +128,18 @@ final class Roles implements Transitions {
         effects.closeLink(link, reason);
     }
 
-    /** Stops leading if the other voters have had time to join, and lets them elect another leader. */
+    /** Returns whether a learner's first message shows that it is a voter that has kept its data, and has taken part in the current epoch. */
+    boolean isFromCurrentVoter(@Nullable QuorumMessage first) {
+        return first instanceof QuorumMessage.FollowerInfo(long acceptedEpoch, LearnerInfo info)
+                && info.serverId() != members.self()
+                && acceptedEpoch >= Math.max(1, storage.epochs().current());
+    }
+
+    /** Gives up an attempt to lead if the other voters have had time to join, and lets them elect another leader. */
     void resign(String reason) {
-        if (role.state() == PeerState.LEADING && clock.nowMillis() - roleStartMillis >= clock.tickMillis() / 2) {
+        if (role.state() == PeerState.LEADING
+                && !established
+                && clock.nowMillis() - roleStartMillis >= clock.tickMillis() / 2) {
             // Each member of a minority may have to resign in turn.
             retries.yieldElection((long) clock.tickMillis() * members.voters().size());
             startElection(reason);

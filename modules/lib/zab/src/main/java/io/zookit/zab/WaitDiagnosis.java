@@ -130,6 +130,9 @@ final class WaitDiagnosis {
             return (formOwnQuorum(withLeader) ? WaitReason.CONFLICT_WITH_LEADER : WaitReason.CONFLICT_WITHOUT_LEADER)
                     .with(conflict.get());
         }
+        if (retries.isYielding()) {
+            return WaitReason.ELECTING.with("this server leaves the election to the other voters");
+        }
         if (missingVotes.isEmpty() && members.selfObserves() && retries.isElectionDelayed()) {
             return WaitReason.ELECTING.with("observer.election.DelayMs delays this server");
         }

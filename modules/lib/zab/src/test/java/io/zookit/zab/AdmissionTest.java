@@ -178,24 +178,49 @@ class AdmissionTest {
         assertEquals(new AdmissionState(false, true), leader.admission);
     }
 
+    /** Restarts all servers, and the majority with the lowest ids on an earlier release. The others then win the elections. */
+    private void rollBackMajority(int size, boolean keepsData) {
+        cluster = new Cluster(size, voters(size), ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5));
+        cluster.protectsData();
+        cluster.servers.values().forEach(Cluster.Server::knowsSecret);
+        cluster.servers.values().forEach(Cluster.Server::start);
+        assertTrue(commits());
+        cluster.servers.values().forEach(Cluster.Server::crash);
+        for (long id = 1; id <= size / 2 + 1; id++) {
+            if (!keepsData) {
+                cluster.servers.put(id, cluster.new Server(id));
+            }
+            server(id).proves = false;
+        }
+        cluster.servers.values().forEach(Cluster.Server::start);
+        cluster.run(INIT_LIMIT_MILLIS);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})
     void aMajorityOfAnEarlierReleaseGetsALeaderThatAdmitsIt(int size) {
-        cluster = new Cluster(size, voters(size), ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5));
-        cluster.protectsData();
-        // The highest ids win the elections.
-        for (Cluster.Server server : cluster.servers.values()) {
-            server.knowsSecret();
-            server.proves = server.id > size / 2 + 1;
-            server.start();
-        }
-
-        cluster.run(INIT_LIMIT_MILLIS);
+        rollBackMajority(size, true);
 
         assertTrue(commits());
         assertEquals(size, cluster.served());
         assertFalse(cluster.leader().proves);
-        assertTrue(server(size).node.verifiesMembers());
+        assertEquals(new AdmissionState(false, true), server(size).admission);
+
+        cluster.leader().crash();
+
+        assertTrue(commits());
+        assertEquals(size - 1, cluster.served());
+    }
+
+    @Test
+    void anEmptyMajorityOfAnEarlierReleaseWaitsForTheKey() {
+        rollBackMajority(3, false);
+        assertEquals(0, cluster.served());
+
+        server(3).node.admissionChanged(false, AdmissionState.NONE, List.of());
+
+        assertTrue(commits());
+        assertSame(server(3), cluster.leader());
     }
 
     @Test
@@ -207,7 +232,7 @@ class AdmissionTest {
             long link = Integer.MAX_VALUE - id;
             leader.node.learnerLinkUp(link);
             leader.node.received(
-                    link, new QuorumMessage.FollowerInfo(0, new LearnerInfo(id, LearnerInfo.PROTOCOL_VERSION, 0)));
+                    link, new QuorumMessage.FollowerInfo(100, new LearnerInfo(id, LearnerInfo.PROTOCOL_VERSION, 0)));
         }
         cluster.run(2 * Cluster.TICK_MILLIS);
 

@@ -390,6 +390,7 @@ public final class LearnerRole extends ActiveRole {
         election.adoptOriginOf(leader());
         storage.commit(history.committedZxid());
         transitions.establish(epoch);
+        proof.joined();
         waitingToServe = true;
         serveIfDurable();
         election.exchangeOrigin(leader(), history.isSnapshot());

@@ -23,6 +23,7 @@ final class MembershipProof {
     private String nonce = "";
 
     private String refusal = "";
+    private boolean isChallenged;
 
     MembershipProof(AdmissionRule rule, MembershipTracker members, Eligibility eligibility, LeaderLink link) {
         this.rule = rule;
@@ -32,6 +33,7 @@ final class MembershipProof {
     }
 
     void challenged(QuorumMessage.Challenge challenge) {
+        isChallenged = true;
         nonce = challenge.nonce();
         refusal = challenge.refusal();
         if (challenge.serving() && !refusal.isEmpty()) {
@@ -39,6 +41,13 @@ final class MembershipProof {
         }
         rule.merge(challenge.state());
         sign();
+    }
+
+    /** Call once the leader has a quorum. Every upstream server of this release has sent a challenge by then. */
+    void joined() {
+        if (!isChallenged) {
+            rule.joinedOlderMember();
+        }
     }
 
     /** Responds with the secrets that this server has now. */

@@ -52,10 +52,21 @@ public final class AdmissionRule {
         }
     }
 
+    /** Reports that this server has joined a member of an older release, which admits any server. The rule starts again as after an upgrade. */
+    public void joinedOlderMember() {
+        if (replace(new AdmissionState(false, state.protectsData()))) {
+            listener.run();
+        }
+    }
+
     private boolean update(AdmissionState other) {
+        return replace(new AdmissionState(
+                enabled && (state.started() || other.started()), state.protectsData() || other.protectsData()));
+    }
+
+    private boolean replace(AdmissionState next) {
         AdmissionState before = state;
-        state = new AdmissionState(
-                enabled && (before.started() || other.started()), before.protectsData() || other.protectsData());
+        state = next;
         boolean changed = state.started() != before.started() || state.protectsData() != before.protectsData();
         // The directory of a server that has joined no ensemble stays empty.
         if (changed && (state.started() || before.started() || log.lastZxid() != 0)) {

@@ -54,6 +54,8 @@ public final class MemberVerification {
 
     /** Checks the data of the earlier leaders, which may have run ZooKeeper or an earlier release. */
     void roleStarted() {
+        // The consensus remembers the start, and may end it under another leader.
+        started &= server.role().leads();
         if (!protectsData && hasProtectedZnode()) {
             protectsData = true;
             publish();
