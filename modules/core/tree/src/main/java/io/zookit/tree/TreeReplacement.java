@@ -8,6 +8,8 @@ import io.zookit.model.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -93,7 +95,7 @@ public final class TreeReplacement {
             if (next != null) {
                 if (isApplicable(next, pending)) {
                     changes++;
-                    propose.accept(next);
+                    propose.accept(withUnusedVersion(next, pending));
                 }
                 continue;
             }
@@ -124,6 +126,27 @@ public final class TreeReplacement {
             case Txn.SetAcl change -> pending.find(change.path()) != null;
             default -> true;
         };
+    }
+
+    /** Raises the version of an applicable change, if a client has received that version since the change was computed. */
+    private static Txn withUnusedVersion(Txn txn, PendingTree pending) {
+        if (txn instanceof Txn.SetData(OpCode type, String path, byte[] data, int version)) {
+            return new Txn.SetData(
+                    type,
+                    path,
+                    data,
+                    above(Objects.requireNonNull(pending.find(path)).version(), version));
+        }
+        if (txn instanceof Txn.SetAcl(String path, List<Acl> acl, int version)) {
+            return new Txn.SetAcl(
+                    path, acl, above(Objects.requireNonNull(pending.find(path)).aversion(), version));
+        }
+        return txn;
+    }
+
+    /** A new znode takes any version, also a negative one. */
+    private static int above(int live, int planned) {
+        return live == 0 ? planned : Math.max(planned, live + 1);
     }
 
     private void execute(Step step, DataTree committed, PendingTree pending) {

@@ -183,6 +183,24 @@ class TreeReplacementTest {
     }
 
     @Test
+    void aClientsWriteBetweenAnyTwoStepsKeepsItsVersion() {
+        Server server = withVersion(2, 5);
+        server.commit(0, new Txn.SetAcl("/a", DIGEST_ACL, 1));
+        TreeReplacement replacement = new TreeReplacement(withVersion(1, 0).tree);
+        int writes = 0;
+
+        while (replacement.work(server.tree, server.pending, 1, () -> true, txn -> server.commit(0, txn))) {
+            PendingZnode live = server.pending.find("/a");
+            server.commit(SESSION, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {2}, live.version() + 1));
+            server.commit(SESSION, new Txn.SetAcl("/a", DIGEST_ACL, live.aversion() + 1));
+            writes++;
+        }
+
+        assertEquals(5 + writes + 1, server.tree.find("/a").version());
+        assertEquals(1 + writes + 1, server.tree.find("/a").aversion());
+    }
+
+    @Test
     void aRestoredAclGetsANewVersion() {
         Server server = withVersion(1, 0);
         server.commit(0, new Txn.SetAcl("/a", DIGEST_ACL, 1));
