@@ -241,7 +241,10 @@ public final class CounterAdvance {
             Reply<Stat> reply = stats.next();
             Stat stat = reply.ifReadable();
             if (reply.error() == ErrorCode.NO_AUTH) {
-                report(parent, "unreadable");
+                // A dry run also registers the parents that a real run never reads.
+                if (preview == null || parent.target() > 0 || !parent.children.isEmpty()) {
+                    report(parent, "unreadable");
+                }
             } else if (stat == null ? preview != null : !EphemeralOwner.isSession(stat.ephemeralOwner())) {
                 // In a dry run, a missing znode has yet to be created.
                 parent.liveCounter = (stat == null ? 0 : SequenceNumbers.counter(stat)) + parent.plannedChildren;

@@ -384,6 +384,13 @@ class TransferTest {
     }
 
     @Test
+    void aDryRunNeedsNoReadPermissionAboveItsTarget() {
+        run("create /from", "create /from/a", "create /tenants null world:anyone:cda");
+        run("mirror -n /from /tenants/new");
+        assertTrue(printed().contains("+ /a"), this::printed);
+    }
+
+    @Test
     void aDryRunAcceptsAMissingChroot() {
         run("create /from", "create /from/a", "cp /from file:" + file);
         shell.connect(server.connectString() + "/new");
