@@ -22,16 +22,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The monitoring and management view of a server, available from startup through shutdown. Thread-safe. */
 final class ManagementView implements WatchedServer {
     private final RecoveryProgress recovery = new RecoveryProgress();
+    private volatile Supplier<String> startup = recovery::text;
     private volatile @Nullable Serving serving;
     private volatile List<PluginPages> pages = List.of();
     /** The final liveness result, set when the server stops serving: whether the stop was requested, and its reason. */
     private volatile @Nullable Health end;
+
+    /** Sets the text with which the probes describe the current step of the startup. */
+    void startsUp(Supplier<String> progress) {
+        startup = progress;
+    }
 
     /** Returns the tracker to which recovery reports its progress. */
     RecoveryProgress recovery() {
@@ -94,7 +101,7 @@ final class ManagementView implements WatchedServer {
         if (ended != null) {
             return ended;
         }
-        return new Health(true, serving == null ? recovery.text() : "running");
+        return new Health(true, serving == null ? startup.get() : "running");
     }
 
     @Override
@@ -121,7 +128,7 @@ final class ManagementView implements WatchedServer {
                             + active().map(current -> ". " + current.node().repairObstacle())
                                     .orElse(""));
         }
-        return running == null ? new Health(false, recovery.text()) : running.readiness(excludesQuorum);
+        return running == null ? new Health(false, startup.get()) : running.readiness(excludesQuorum);
     }
 
     @Override
