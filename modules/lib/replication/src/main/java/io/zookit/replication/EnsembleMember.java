@@ -597,9 +597,16 @@ public final class EnsembleMember implements EnsembleConsensus {
         @Override
         public void saveAdmission(AdmissionState state) {
             bridge.store(() -> history.values().saveAdmission(state));
-            if (state.demandsProof() && !runtime.authenticatesPeers()) {
+            if (!state.protectsData() || runtime.authenticatesPeers()) {
+                return;
+            }
+            if (state.started()) {
                 LOG.info(
                         "The ensemble protects data, so the quorum port admits only servers that prove their membership");
+            } else {
+                LOG.warn(
+                        "The ensemble protects data, but any host can join it until all members run Zookit 2.1 or later"
+                                + " with quorum.verifyMembers=true");
             }
         }
 
