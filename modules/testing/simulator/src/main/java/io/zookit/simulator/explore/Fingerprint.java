@@ -20,12 +20,21 @@ import org.jspecify.annotations.Nullable;
  * It reads fields by reflection, so it works only on the class path, where the tests run.
  *
  * <p>Times are hashed relative to the present. Counters of link backlog and the random source for retry delays are
- * excluded, because no invariant depends on them within the bounds of an exploration.
+ * excluded, because no invariant depends on them within the bounds of an exploration. So is the admission of learners, which the
+ * model does not enable.
  */
 final class Fingerprint {
     private static final long PRIME = 0x9e37_79b9_7f4a_7c15L;
-    private static final Set<String> LEFT_OUT =
-            Set.of("nowMillis", "sentBytes", "confirmedBytes", "bytes", "effects", "config", "text");
+    private static final Set<String> LEFT_OUT = Set.of(
+            "nowMillis",
+            "sentBytes",
+            "confirmedBytes",
+            "bytes",
+            "effects",
+            "config",
+            "text",
+            "gate",
+            "roleStartMillis");
     private static final Set<Class<?>> TYPES_LEFT_OUT = Set.of(ZabSettings.class, Random.class, Membership.class);
 
     private final Map<Class<?>, List<Field>> fieldsOf = new HashMap<>();

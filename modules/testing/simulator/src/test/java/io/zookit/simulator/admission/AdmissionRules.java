@@ -86,6 +86,7 @@ public final class AdmissionRules implements LongFunction<String> {
         private final List<SteppedClient> frozen = new ArrayList<>();
         private final SteppedClient writer = connect(ordinary, TIMEOUT_MILLIS);
         private final SteppedClient registry = connect(ordinary, TIMEOUT_MILLIS);
+        private final SteppedClient largeWriter = connect(ordinary, TIMEOUT_MILLIS);
         private final int stepsPerSync;
         private int ephemeralsLeft;
         private int sessionsLeft;
@@ -94,6 +95,7 @@ public final class AdmissionRules implements LongFunction<String> {
         private boolean writes;
         private SteppedClient probe;
         private long probeMillis;
+        private long largeWriteMillis;
 
         Run(long seed) {
             random = new SplittableRandom(seed);
@@ -206,7 +208,16 @@ public final class AdmissionRules implements LongFunction<String> {
                     return EVIDENCE;
                 }
             }
-            return checkProbe();
+            return isLargeWriteOverdue() ? SLOW_SENDER : checkProbe();
+        }
+
+        /** A frame in the size class of the slow senders waits for them, but for no more than half of its session's timeout. */
+        private boolean isLargeWriteOverdue() {
+            if (largeWriter.outstanding == 0) {
+                largeWriteMillis = now();
+                largeWriter.request(SET_LARGE);
+            }
+            return now() - largeWriteMillis > TIMEOUT_MILLIS / 2;
         }
 
         /** One client after another opens a session, takes a lock, rewrites a value, releases the lock and closes its session. */
