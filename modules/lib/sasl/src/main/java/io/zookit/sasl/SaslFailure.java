@@ -53,6 +53,9 @@ public final class SaslFailure {
         if (all.contains("targ name protocol error")) {
             return "the Kerberos ticket is for another service than this server's";
         }
+        if (all.contains("cannot locate default realm")) {
+            return "Kerberos has no default realm; specify a krb5.conf with -Djava.security.krb5.conf=<file>";
+        }
         if (all.contains("mismatched response")) {
             return "there is no such user, or the password is wrong";
         }
