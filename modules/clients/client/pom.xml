@@ -61,4 +61,19 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- The tests of Kerberos need a default realm, which must not depend on the machine. -->
+                    <systemPropertyVariables>
+                        <java.security.krb5.conf>${project.basedir}/src/test/resources/krb5.conf</java.security.krb5.conf>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
 </project>

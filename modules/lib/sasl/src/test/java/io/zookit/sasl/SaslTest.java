@@ -206,6 +206,13 @@ class SaslTest {
         }
     }
 
+    @Test
+    void aMissingDefaultRealmHasARemedy() {
+        String reason = SaslFailure.reason(new LoginException(
+                "Invalid name provided (Mechanism level: KrbException: Cannot locate default realm)"));
+        assertTrue(reason.startsWith("Kerberos has no default realm; specify a krb5.conf"), reason);
+    }
+
     @AfterEach
     void resetKerberosConfiguration() {
         System.clearProperty("java.security.krb5.conf");
