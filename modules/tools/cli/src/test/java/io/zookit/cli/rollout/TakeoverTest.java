@@ -165,7 +165,7 @@ class TakeoverTest {
         environment.verifiesMembers = () -> environment.actions.contains("START Zookit a");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals("START Zookit a", environment.actions.getLast());
-        assertTrue(printed().contains("a:2181 needs manual recovery: the ensemble protects data"), printed());
+        assertTrue(printed().contains("a:2181 needs manual recovery: the ensemble refuses Apache"), printed());
     }
 
     @Test
