@@ -95,11 +95,18 @@ final class SubtreeState implements StateSink {
             if (scope.contains(path)) {
                 PastZnode before = znodes.get(path);
                 PastZnode after = applyWrite(header, part, before);
-                boolean knowsBefore = isExact && !(part instanceof Txn.Create);
+                boolean knowsBefore = isExact && !(part instanceof Txn.Create) && !isApplied(part, before);
                 listener.accept(
                         new ZnodeChange(header, part.type(), inMulti, path, knowsBefore ? before : null, after));
             }
         }
+    }
+
+    /** A setACL leaves no zxid in the stat, so only its version shows that a fuzzy snapshot already contains it. */
+    private static boolean isApplied(Txn write, @Nullable PastZnode znode) {
+        return write instanceof Txn.SetAcl set
+                && znode != null
+                && set.aversion() - znode.stat().aversion() <= 0;
     }
 
     private @Nullable PastZnode applyWrite(TxnHeader header, Txn write, @Nullable PastZnode before) {

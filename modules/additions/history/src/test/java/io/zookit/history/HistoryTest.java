@@ -285,7 +285,8 @@ final class HistoryTest {
             if (i == 250) {
                 log.snapshot();
             } else if (i % 110 == 0) {
-                log.snapshot(log.zxid - 5);
+                // The zxid in this znode's stat shows where the snapshot ends.
+                log.snapshot(log.create("/end" + i, "") - 5);
             } else if (i == 400) {
                 log.beginEpoch();
             }
@@ -486,7 +487,7 @@ final class HistoryTest {
         } else if (choice < 8 && log.tree.descendantCount(path) == 0) {
             log.delete(path);
         } else if (choice < 10) {
-            log.write(new Txn.SetAcl(path, Acl.READ_UNSAFE, choice));
+            log.write(new Txn.SetAcl(path, Acl.READ_UNSAFE, log.tree.find(path).aversion() + 1));
         } else {
             log.set(path, "s" + log.zxid);
         }
@@ -692,6 +693,18 @@ final class HistoryTest {
         assertEquals(
                 List.of("@@ -1,1 +1,1 @@", "-1", "+2"), changes.get(0).diff(9).lines());
         assertEquals(1, changes.size());
+    }
+
+    @Test
+    void anAclInAFuzzySnapshotIsNotTheStateBeforeItsOwnChange() {
+        long started = log.create("/a", "1");
+        long contained = log.write(new Txn.SetAcl("/a", Acl.READ_UNSAFE, 1));
+        log.snapshot(started);
+        log.write(new Txn.SetAcl("/a", Acl.OPEN_UNSAFE, 2));
+        List<ZnodeChange> changes = new ArrayList<>();
+        log.history().changes("/a", false, Moment.ofZxid(contained), null, changes::add);
+        assertNull(changes.get(0).before());
+        assertEquals(Acl.READ_UNSAFE, changes.get(1).before().acl());
     }
 
     @Test
