@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,6 +18,9 @@ import picocli.CommandLine.Parameters;
 /** The {@code du} command, which shows the znode count and data size of subtrees. */
 @Command(name = "du", description = "Shows the number of znodes and bytes in each subtree.")
 final class DiskUsageCommand extends ExtendedCommand {
+    /** The approximate heap of a znode or of its totals, without the path. */
+    private static final int ZNODE_BYTES = 100;
+
     @Parameters(arity = "0..1", paramLabel = "path", description = "The root of the subtree.")
     String path = "";
 
@@ -26,7 +30,11 @@ final class DiskUsageCommand extends ExtendedCommand {
     @Option(names = "-n", paramLabel = "count", description = "List the largest znodes instead.")
     int largest;
 
+    /** The heap for the totals. Beyond it, the smallest subtrees are omitted. */
+    long heapBytesMax = Runtime.getRuntime().maxMemory() / 2;
+
     private long unreadable;
+    private long omitted;
 
     /** The totals of one subtree. */
     private static final class Totals {
@@ -45,16 +53,24 @@ final class DiskUsageCommand extends ExtendedCommand {
     void run(Shell shell) {
         SubtreeWalk.unordered(shell, shell.path(path.isEmpty() ? shell.currentPath() : path), walk -> {
             unreadable = 0;
+            omitted = 0;
             if (largest > 0) {
                 printLargest(shell, walk);
             } else {
                 printTotals(shell, walk);
             }
         });
+        List<String> gaps = new ArrayList<>();
+        if (omitted > 0) {
+            gaps.add("The list omits " + Plural.of(omitted, "small subtree", "small subtrees")
+                    + ", which the totals include. Lower -d, or raise ZK_CLIENT_HEAP.");
+        }
         if (unreadable > 0) {
-            throw CommandException.failed(
-                    "The sizes are incomplete: " + Plural.of(unreadable, "znode and its", "znodes and their")
-                            + " descendants could not be read. Authenticate with ZK_AUTH or addauth.");
+            gaps.add("The sizes are incomplete: " + Plural.of(unreadable, "znode and its", "znodes and their")
+                    + " descendants could not be read. Authenticate with ZK_AUTH or addauth.");
+        }
+        if (!gaps.isEmpty()) {
+            throw CommandException.failed(String.join("\n", gaps));
         }
     }
 
@@ -64,15 +80,22 @@ final class DiskUsageCommand extends ExtendedCommand {
     }
 
     private void printTotals(Shell shell, SubtreeWalk walk) {
-        List<Totals> all = new ArrayList<>();
+        PriorityQueue<Totals> complete =
+                new PriorityQueue<>(Comparator.comparingLong(sum -> sum.bytes + ZNODE_BYTES * sum.znodes));
         List<Totals> above = new ArrayList<>();
+        long heapBytes = 0;
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
-            above.subList(Math.min(node.depth(), above.size()), above.size()).clear();
+            while (above.size() > node.depth()) {
+                complete.add(above.removeLast());
+            }
+            while (heapBytes > heapBytesMax && !complete.isEmpty()) {
+                heapBytes -= heapBytes(complete.remove().path);
+                omitted++;
+            }
             if (node.depth() <= depth) {
-                Totals sum = new Totals(node.path(), node.depth());
-                all.add(sum);
-                above.add(sum);
+                above.add(new Totals(node.path(), node.depth()));
+                heapBytes += heapBytes(node.path());
             }
             for (Totals sum : above) {
                 sum.znodes++;
@@ -80,11 +103,16 @@ final class DiskUsageCommand extends ExtendedCommand {
             }
             countError(shell, node);
         }
-        all.sort(Comparator.<Totals>comparingInt(sum -> sum.depth)
-                .reversed()
-                .thenComparing(Comparator.comparingLong(sum -> -sum.bytes))
-                .thenComparing(sum -> sum.path));
-        all.forEach(sum -> print(shell, sum.path, sum.bytes, sum.znodes));
+        Stream.concat(complete.stream(), above.stream())
+                .sorted(Comparator.<Totals>comparingInt(sum -> sum.depth)
+                        .reversed()
+                        .thenComparingLong(sum -> -sum.bytes)
+                        .thenComparing(sum -> sum.path))
+                .forEach(sum -> print(shell, sum.path, sum.bytes, sum.znodes));
+    }
+
+    private static long heapBytes(String path) {
+        return ZNODE_BYTES + path.length();
     }
 
     private void printLargest(Shell shell, SubtreeWalk walk) {

@@ -4,6 +4,7 @@ import static io.zookit.model.CreateMode.PERSISTENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.BlockingClient;
@@ -90,6 +91,21 @@ class WideZnodeTest {
         String shown = progress.toString(UTF_8);
         assertTrue(shown.contains("\rListed 10") && shown.contains("\rDeleted 0 of 10"), shown);
         assertTrue(shown.endsWith(" \r"), "the line is erased");
+    }
+
+    @Test
+    void duOmitsTheSmallestSubtreesIfItsHeapIsShort() {
+        DiskUsageCommand du = new DiskUsageCommand();
+        du.path = "/queue";
+        du.heapBytesMax = 10_000;
+        String message =
+                assertThrows(CommandException.class, () -> du.run(shell)).getMessage();
+
+        List<String> lines = output.toString(UTF_8).lines().map(String::strip).toList();
+        assertEquals("7 bytes         2 znodes  " + child(7), lines.getFirst());
+        assertEquals("20005 bytes     10002 znodes  /queue", lines.getLast());
+        assertTrue(lines.size() < 100, lines::toString);
+        assertTrue(message.startsWith("The list omits " + (1 + CHILDREN - lines.size()) + " small subtrees"), message);
     }
 
     @Test
