@@ -398,7 +398,7 @@ final class HistoryTest {
         log.set("/a", "3");
         Files.write(files("", "snapshot.").getLast(), new byte[100]);
 
-        NewestChanges newest = log.history().newestChanges(new Scope("/a", false, false), null, null, 1, 1 << 26);
+        NewestChanges newest = log.history().newestChanges(new Scope("/a", true, false), null, null, 1, 1 << 26);
         assertEquals(created, newest.changes().getFirst().header().zxid());
         assertFalse(newest.hasOlder());
     }
