@@ -8,6 +8,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.recipes.WorkQueue.Item;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +53,12 @@ final class Claim {
         return ZnodePath.child(item, NAME);
     }
 
-    /** Creates the claim and returns its fencing token, or empty if another consumer was first. */
-    Optional<Long> create(List<Acl> acl, Requests requests) {
+    /** Creates the claim and reads its item, or returns empty if another consumer was first. */
+    Optional<Item> create(List<Acl> acl, Requests requests) {
         try {
             return createAll(List.of(ephemeral(marker, acl), ephemeral(path, acl)), requests)
-                    ? Optional.of(
-                            requests.retry(() -> client.stat(marker, null)).czxid())
+                    ? Optional.of(requests.retry(
+                            () -> readItem(client.stat(marker, null).thenApply(Stat::czxid), requests)))
                     : Optional.empty();
         } catch (ClientException failure) {
             if (failure.code() != ErrorCode.QUOTA_EXCEEDED || unmarked.putIfAbsent(path, this) != null) {
@@ -71,7 +72,13 @@ final class Claim {
         if (token.isEmpty()) {
             forget();
         }
-        return token;
+        return token.map(own -> requests.retry(() -> readItem(CompletableFuture.completedFuture(own), requests)));
+    }
+
+    /** Reads the item without waiting for its fencing token first. */
+    private CompletableFuture<Item> readItem(CompletableFuture<Long> token, Requests requests) {
+        return token.thenCombine(
+                client.get(item, null), (own, work) -> new Item(requests.withoutTimeout(), this, work.bytes(), own));
     }
 
     /** Returns whether this call is known to have created the znodes. */

@@ -2,7 +2,6 @@ package io.zookit.recipes;
 
 import io.zookit.client.Children;
 import io.zookit.client.Client;
-import io.zookit.client.Data;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
@@ -129,10 +128,7 @@ final class ItemSearch {
         }
         Claim claim = new Claim(client, item);
         try {
-            return claim.create(claimAcl.get(), requests).map(token -> {
-                Data work = requests.retry(() -> client.get(item, null));
-                return new Item(requests.withoutTimeout(), claim, work.bytes(), token);
-            });
+            return claim.create(claimAcl.get(), requests);
         } catch (RuntimeException failure) {
             if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
                 claim.forget();
