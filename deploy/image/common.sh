@@ -93,7 +93,7 @@ apply_initial_znodes() {
     echo "ZOO_INITIAL_ZNODES=$file is not a readable file" >&2
     exit 2
   fi
-  [ -s "$state" ] || date +%s%3N > "$state"
+  [ -s "$state" ] || echo $(($(date +%s%N) / 1000000)) > "$state"
   (
     # These hold the server's options, which may take its ports.
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JVMFLAGS ZK_SERVER
