@@ -192,7 +192,9 @@ final class LatencyTrial {
             turnovers.add(SnapshotTurnover.begin(group.resources(member).data(), driver.lastZxid()));
         }
         BackgroundThread<Integer> snapshots = BackgroundThread.start(() -> awaitSnapshots(turnovers));
+        long stolenBefore = ProcessCpu.stolenMillis();
         Measurement measured = driver.atRate(schedule, options.measured(), snapshots::isDone);
+        long stolenMillis = ProcessCpu.stolenMillis() - stolenBefore;
         int snapshotCount = snapshots.result();
         for (LatencyKind kind : LatencyKind.values()) {
             addPercentiles(
@@ -201,10 +203,12 @@ final class LatencyTrial {
         LoadResult totals = measured.totals();
         String title = "load" + atRate;
         table.add(title, Figure.THROUGHPUT.label(), group.name(), totals.throughput());
-        table.add(title, "s", group.name(), totals.operations() / totals.throughput());
+        double seconds = totals.operations() / totals.throughput();
+        table.add(title, "s", group.name(), seconds);
         table.add(title, "snapshots", group.name(), snapshotCount);
         table.add(title, "servers' cores", group.name(), totals.serverCpuMicros() * totals.throughput() / 1e6);
         table.add(title, "driver's cores", group.name(), totals.driverCoreShare());
+        table.add(title, "stolen cores", group.name(), stolenMillis / 1e3 / seconds);
         return measured;
     }
 

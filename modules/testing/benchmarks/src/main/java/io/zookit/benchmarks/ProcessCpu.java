@@ -16,7 +16,19 @@ final class ProcessCpu {
     /** The user time of ended children, counted from the field after the name. Their system time follows. */
     private static final int CHILDREN_FIELD = 13;
 
+    /** The position of the stolen time in the first line of {@code /proc/stat}. */
+    private static final int STOLEN_FIELD = 8;
+
     private ProcessCpu() {}
+
+    /** Returns how long a hypervisor has withheld the processors from this machine, in milliseconds, or 0 without Linux's {@code /proc}. */
+    static long stolenMillis() throws IOException {
+        Path stat = Path.of("/proc/stat");
+        return Files.exists(stat)
+                ? MILLIS_PER_TICK
+                        * Long.parseLong(Files.readAllLines(stat).getFirst().split(" +", -1)[STOLEN_FIELD])
+                : 0;
+    }
 
     /** Returns the exact CPU time of the live threads in nanoseconds, or 0 on systems without Linux's {@code /proc}. */
     static long liveThreadNanos(long process) {
