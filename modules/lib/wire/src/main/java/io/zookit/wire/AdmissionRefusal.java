@@ -19,7 +19,7 @@ public enum AdmissionRefusal {
     /** What must precede a rollback, without the initial capital and the final period. */
     public static final String ROLLBACK_STEP =
             "the ensemble refuses Apache ZooKeeper and releases before 2.1.0 as soon as it protects data. Before a rollback, set"
-                    + " quorum.verifyMembers=false on all members, and run zkTool.sh reload";
+                    + " quorum.verifyMembers=false on all members, and run zkTool.sh reload on each";
 
     private final String explanation;
 
