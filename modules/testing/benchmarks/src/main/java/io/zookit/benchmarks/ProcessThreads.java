@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -23,19 +24,20 @@ final class ProcessThreads {
             return 0;
         }
         try (Stream<Path> threads = Files.list(tasks)) {
-            return threads.mapToLong(thread -> ofThread(thread.resolve(file), counter))
+            return threads.flatMap(thread -> read(thread.resolve(file)).stream())
+                    .mapToLong(counter)
                     .sum();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private static long ofThread(Path file, ToLongFunction<String> counter) {
+    /** Returns the text of a thread's file, or empty if the thread has ended, so that the file is missing or unreadable. */
+    static Optional<String> read(Path file) {
         try {
-            return counter.applyAsLong(Files.readString(file));
+            return Optional.of(Files.readString(file));
         } catch (IOException ended) {
-            // The thread has ended, so its file is missing or unreadable.
-            return 0;
+            return Optional.empty();
         }
     }
 }

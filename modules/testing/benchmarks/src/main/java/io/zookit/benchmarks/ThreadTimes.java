@@ -53,11 +53,9 @@ record ThreadTimes(Map<Long, ThreadTime> threads) {
         Map<Long, ThreadTime> threads = new HashMap<>();
         try (Stream<Path> directories = Files.list(tasks)) {
             for (Path directory : directories.toList()) {
-                Path stat = directory.resolve("stat");
-                if (Files.exists(stat)) {
-                    long id = Long.parseLong(String.valueOf(directory.getFileName()));
-                    threads.put(id, ThreadTime.parse(names.get(id), Files.readString(stat)));
-                }
+                long id = Long.parseLong(String.valueOf(directory.getFileName()));
+                ProcessThreads.read(directory.resolve("stat"))
+                        .ifPresent(stat -> threads.put(id, ThreadTime.parse(names.get(id), stat)));
             }
         }
         return new ThreadTimes(threads);

@@ -1,9 +1,7 @@
 package io.zookit.benchmarks;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,15 +77,9 @@ record WarmUp(Duration window, int windowsMax) {
     }
 
     private static void add(Path thread, Map<Path, Double> micros) {
-        try {
-            ThreadTimes.ThreadTime time = ThreadTimes.ThreadTime.parse(null, Files.readString(thread.resolve("stat")));
-            if (COMPILER.matcher(time.name()).matches()) {
-                micros.put(thread, time.totalMicros());
-            }
-        } catch (NoSuchFileException ended) {
-            // The thread ended after it was listed.
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        ProcessThreads.read(thread.resolve("stat"))
+                .map(stat -> ThreadTimes.ThreadTime.parse(null, stat))
+                .filter(time -> COMPILER.matcher(time.name()).matches())
+                .ifPresent(time -> micros.put(thread, time.totalMicros()));
     }
 }
