@@ -20,6 +20,7 @@ const README_ROWS = [
   LONE_WRITES,
   ['The same, with simulated delays of three zones', 'Three zones', 'set 100 B, one in flight, three servers'],
   ['Curator lock handovers', 'Three servers', 'Curator lock handover, 8 sessions, three servers'],
+  ["p99 of writes at half of ZooKeeper's capacity, with snapshots", 'Latency at a fixed rate', 'write at 50%'],
   FAILOVER,
 ];
 const BAR_LEFT = 112;
@@ -43,7 +44,8 @@ function parse(figure) {
 // Where both of ZooKeeper's transports are measured, the better one counts.
 function result(section, workload) {
   const [header, ...rows] = tableOf(section);
-  const row = rows.find(([title]) => title === workload);
+  // Of several percentiles, p99 is the second.
+  const row = rows.find(([title]) => title === workload)?.map((cell, column) => (column > 1 && cell.split('/')[1]) || cell);
   if (!row) {
     throw new Error(`RESULTS.md has no figures for "${workload}" under "${section}"`);
   }

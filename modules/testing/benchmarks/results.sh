@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: results.sh [SECTION...]
 #
-# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about two hours on two cores.
+# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about 90 minutes on two cores.
 # It continues after a failure, and then exits with 1. Progress goes to standard error.
 #
 # Needs an otherwise idle Linux machine with 12 GB of memory, etcd on the PATH, and what compare.sh --delays needs; see METHOD.md.
@@ -24,6 +24,29 @@ done
 # Keeps these columns of a table, which are numbered from 1.
 columns() {
   cut -d'|' -f"1,$(for column in "$@"; do printf '%s,' $((column + 1)); done)20-" | sed '/./s/$/|/'
+}
+
+# Joins the tables of both storage engines, and the four latencies of a workload.
+latency() {
+  ./compare.sh --latency --seconds 30 --warm-up 20 | tee >(cat >&2) | awk -F ' *[|] *' '
+    $2 == "workload" { engine++ }
+    $2 != "" { title = $2 }
+    $3 ~ / us$/ {
+      if (engine == 1 && $2 != "") titles[++rows] = title
+      for (column = 4; column <= (engine == 1 ? 6 : 4); column++) {
+        gsub(",", "", $column)
+        key = title SUBSEP (column == 4 ? engine : column - 2)
+        cells[key] = cells[key] ($2 == "" ? "/" : "") sprintf($column + 0 < 9950 ? "%.1f" : "%.0f", $column / 1000)
+      }
+    }
+    END {
+      print "| workload | figure | zookit | zookit-files | apache | apache-netty |\n|---|---|---:|---:|---:|---:|"
+      for (row = 1; row <= rows; row++) {
+        printf "| %s | ms |", titles[row]
+        for (server = 1; server <= 4; server++) printf " %s |", cells[titles[row], server]
+        print ""
+      }
+    }'
 }
 
 availability() {
@@ -50,7 +73,6 @@ measure() {
       ./compare.sh --all --servers zookit,apache,apache-netty \
         --only get-100@3,set-100@3,set-100-1x1@3,sessions@3,curator-lock@3,cold-set-100@3,failover@3,restart@3
       ;;
-    latency) ./compare.sh --latency ;;
     java-clients) ./compare.sh --all --servers zookit,apache --only curator-cache@3,shared-session@3,zookit-session@3 ;;
     tls) ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 ;;
     delays) ./compare.sh --delays | sed -E '/achieved (packet delay|fsync)/,+1d' ;;
