@@ -112,7 +112,7 @@ final class DiskUsageCommand extends ExtendedCommand {
     }
 
     private static long heapBytes(String path) {
-        return ZNODE_BYTES + path.length();
+        return (long) ZNODE_BYTES + path.length();
     }
 
     private void printLargest(Shell shell, SubtreeWalk walk) {
