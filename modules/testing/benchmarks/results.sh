@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: results.sh [SECTION...]
 #
-# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about 90 minutes on two cores.
+# Prints the tables of RESULTS.md, or only those of the named sections. All of them take up to two hours on two cores.
 # It continues after a failure, and then exits with 1. Progress goes to standard error.
 #
 # Needs an otherwise idle Linux machine with 12 GB of memory, etcd on the PATH, and what compare.sh --delays needs; see METHOD.md.
