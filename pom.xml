@@ -6,7 +6,7 @@
 
     <groupId>io.zookit</groupId>
     <artifactId>zookit</artifactId>
-    <version>2.0.0</version>
+    <version>2.1.0</version>
     <packaging>pom</packaging>
     <name>Zookit</name>
     <description>A ZooKeeper-compatible coordination server, assembled from plugins.</description>
@@ -68,7 +68,7 @@
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
 
         <!-- The output of a test, including the logs of its servers, goes to target/*-reports/CLASS-output.txt. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

@@ -20,7 +20,7 @@ configurations.compileOnly { extendsFrom(provided) }
 configurations.testImplementation { extendsFrom(provided) }
 
 dependencies {
-    provided(platform("io.zookit:zookit-bom:2.0.0"))
+    provided(platform("io.zookit:zookit-bom:2.1.0"))
     provided("io.zookit:zookit-spi")
     provided("org.jspecify:jspecify:1.0.1")
     provided("org.slf4j:slf4j-api:2.0.20")

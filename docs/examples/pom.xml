@@ -7,7 +7,7 @@
     <!-- Collects the clients that the examples need. It has no parent, so that it works in an unpacked distribution too. -->
     <groupId>io.zookit</groupId>
     <artifactId>zookit-examples</artifactId>
-    <version>2.0.0</version>
+    <version>2.1.0</version>
     <packaging>pom</packaging>
 
     <dependencies>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.zookit</groupId>
         <artifactId>zookit-plugins</artifactId>
-        <version>2.0.0</version>
+        <version>2.1.0</version>
     </parent>
 
     <artifactId>zookit-auth-ensemble</artifactId>

@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.zookit</groupId>
         <artifactId>zookit-plugin-parent</artifactId>
-        <version>2.0.0</version>
+        <version>2.1.0</version>
         <relativePath>../../modules/api/plugin-parent/pom.xml</relativePath>
     </parent>
 

@@ -7,7 +7,7 @@
     <!-- No parent, because its dependency versions would apply to every project that imports this BOM. -->
     <groupId>io.zookit</groupId>
     <artifactId>zookit-bom</artifactId>
-    <version>2.0.0</version>
+    <version>2.1.0</version>
     <packaging>pom</packaging>
     <name>Zookit modules: bom</name>
     <description>Bill of materials: the versions of all Zookit artifacts that a project can depend on.</description>

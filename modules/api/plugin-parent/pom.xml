@@ -8,7 +8,7 @@
          A generated project has a copy of this file in .mvn, because Maven cannot locate a parent by a property. -->
     <groupId>io.zookit</groupId>
     <artifactId>zookit-plugin-parent</artifactId>
-    <version>2.0.0</version>
+    <version>2.1.0</version>
     <packaging>pom</packaging>
     <name>Zookit modules: plugin-parent</name>
     <description>The parent POM of a plugin. It adds the SPI and the contract tests, and builds target/plugin.</description>
@@ -16,8 +16,8 @@
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
-        <zookit.version>2.0.0</zookit.version>
+        <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
+        <zookit.version>2.1.0</zookit.version>
     </properties>
 
     <profiles>

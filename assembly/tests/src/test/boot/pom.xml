@@ -22,7 +22,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-embedded</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
         </dependency>
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
@@ -32,7 +32,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-test-server</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -13,13 +13,13 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-junit</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
         </dependency>
         <!-- For the embedded server; test servers have their own transport. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-transport-netty</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
             <scope>runtime</scope>
         </dependency>
         <dependency>

@@ -18,7 +18,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-junit</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>

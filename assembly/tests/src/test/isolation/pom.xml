@@ -14,13 +14,13 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-test-server</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-client</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
         </dependency>
         <dependency>
             <groupId>com.lmax</groupId>

@@ -38,7 +38,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-embedded</artifactId>
-            <version>2.0.0</version>
+            <version>2.1.0</version>
         </dependency>
     </dependencies>
     <build>

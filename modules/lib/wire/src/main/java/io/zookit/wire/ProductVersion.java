@@ -11,6 +11,6 @@ public final class ProductVersion {
     public static String get() {
         return Optional.ofNullable(ProductVersion.class.getModule().getDescriptor())
                 .flatMap(ModuleDescriptor::rawVersion)
-                .orElse("2.0.0");
+                .orElse("2.1.0");
     }
 }
