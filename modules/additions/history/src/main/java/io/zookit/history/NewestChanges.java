@@ -29,8 +29,7 @@ final class NewestChanges implements HistoryQueries.Listener {
 
     /** Collects the newest changes in {@code (after, last]}, without replaying the transactions that would be dropped. */
     NewestChanges collect(Timeline timeline, Scope scope, long after, long last, QueryLimits limits) {
-        // One znode rarely has many changes, so a search would only read the log twice.
-        long older = scope.recursive() ? findOlderZxid(timeline, scope, after, last) : after;
+        long older = findOlderZxid(timeline, scope, after, last);
         new ChangeReplay(scope, limits, this).replay(timeline, older, last);
         hasOlder |= older > after && !changes.isEmpty();
         if (older > after && changes.isEmpty()) {
