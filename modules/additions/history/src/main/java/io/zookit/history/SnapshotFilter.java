@@ -15,6 +15,7 @@ final class SnapshotFilter implements SnapshotSink {
     private final StateSink sink;
     private final Runnable checkpoint;
     private long newestZxid;
+    private boolean isEndRecorded;
 
     SnapshotFilter(Scope scope, StateSink sink, Runnable checkpoint) {
         this.scope = scope;
@@ -29,11 +30,17 @@ final class SnapshotFilter implements SnapshotSink {
             node(path, ByteBuffer.allocate(0), Acl.OPEN_UNSAFE, zero);
         }
         node(ZnodePath.CONFIG, ByteBuffer.allocate(0), Acl.READ_UNSAFE, zero);
+        isEndRecorded = true;
     }
 
     /** Returns the zxid of the newest transaction whose effects the snapshot may contain. */
     long newestZxid() {
         return newestZxid;
+    }
+
+    /** Returns whether the snapshot has recorded its newest transaction. ZooKeeper does that only together with a digest. */
+    boolean isEndRecorded() {
+        return isEndRecorded;
     }
 
     @Override
@@ -60,8 +67,11 @@ final class SnapshotFilter implements SnapshotSink {
     @Override
     public void mayHoldLater(long zxid) {
         newestZxid = Math.max(newestZxid, zxid);
+        isEndRecorded = true;
     }
 
     @Override
-    public void end(@Nullable Long digest) {}
+    public void end(@Nullable Long digest) {
+        isEndRecorded |= digest != null;
+    }
 }

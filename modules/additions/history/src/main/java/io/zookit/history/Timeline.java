@@ -38,8 +38,12 @@ final class Timeline {
         }
     }
 
-    /** A loaded snapshot. The state is exact once the log has been replayed up to {@link #exactZxid}. */
-    record Base<T>(long zxid, long exactZxid, T sink) {}
+    /**
+     * A loaded snapshot. The state is exact once the log has been replayed up to {@link #exactZxid}.
+     *
+     * @param isEndRecorded false if that zxid comes only from the stats, where a later setACL or deletion may have left no trace
+     */
+    record Base<T>(long zxid, long exactZxid, boolean isEndRecorded, T sink) {}
 
     private final SnapshotStore snapshots;
     private final NavigableSet<Long> snapshotZxids;
@@ -188,13 +192,19 @@ final class Timeline {
 
     /** Loads the newest readable snapshot that yields the exact state at a zxid. */
     <T extends StateSink> @Nullable Base<T> newestBase(Span span, Scope scope, long zxid, Supplier<T> sinks) {
-        for (long candidate : span.bases().headSet(zxid, true).descendingSet()) {
+        NavigableSet<Long> candidates = span.bases().headSet(zxid, true);
+        boolean isNewestDoubtful = false;
+        for (long candidate : candidates.descendingSet()) {
             Base<T> base = load(candidate, scope, sinks.get());
             if (base != null && base.exactZxid() <= zxid) {
-                return base;
+                // An older snapshot was complete before the newest one began.
+                if (base.isEndRecorded() || candidate < candidates.last() || candidates.size() == 1) {
+                    return base;
+                }
+                isNewestDoubtful = true;
             }
         }
-        return null;
+        return isNewestDoubtful ? load(candidates.last(), scope, sinks.get()) : null;
     }
 
     /** Loads the oldest readable snapshot of a span. */
@@ -224,7 +234,7 @@ final class Timeline {
             return null;
         }
         newestZxids.put(zxid, filter.newestZxid());
-        return new Base<>(zxid, Math.max(zxid, filter.newestZxid()), sink);
+        return new Base<>(zxid, Math.max(zxid, filter.newestZxid()), filter.isEndRecorded(), sink);
     }
 
     /**

@@ -398,7 +398,7 @@ final class HistoryTest {
         log.set("/a", "3");
         Files.write(files("", "snapshot.").getLast(), new byte[100]);
 
-        NewestChanges newest = log.history().newestChanges(new Scope("/a", true, false), null, null, 1, 1 << 26);
+        NewestChanges newest = log.history().newestChanges(new Scope("/a", false, false), null, null, 1, 1 << 26);
         assertEquals(created, newest.changes().getFirst().header().zxid());
         assertFalse(newest.hasOlder());
     }
@@ -696,11 +696,25 @@ final class HistoryTest {
     }
 
     @Test
-    void anAclInAFuzzySnapshotIsNotTheStateBeforeItsOwnChange() {
+    void aFuzzySnapshotWithoutADigestDoesNotShowALaterAcl() {
+        long started = log.create("/a", "1");
+        log.write(new Txn.SetAcl("/a", Acl.READ_UNSAFE, 1));
+        log.snapshot(started);
+        PastZnode earlier =
+                log.history().read("/a", false, Moment.ofZxid(started)).znodes().get("/a");
+        assertEquals(Acl.OPEN_UNSAFE, earlier.acl());
+    }
+
+    @Test
+    void anAclInTheOldestSnapshotIsNotTheStateBeforeItsOwnChange() throws IOException {
+        log.create("/purged", "");
+        log.snapshot();
         long started = log.create("/a", "1");
         long contained = log.write(new Txn.SetAcl("/a", Acl.READ_UNSAFE, 1));
         log.snapshot(started);
         log.write(new Txn.SetAcl("/a", Acl.OPEN_UNSAFE, 2));
+        log.storage.snapshots().retain(1);
+        Files.delete(files("", "log.").getFirst());
         List<ZnodeChange> changes = new ArrayList<>();
         log.history().changes("/a", false, Moment.ofZxid(contained), null, changes::add);
         assertNull(changes.get(0).before());

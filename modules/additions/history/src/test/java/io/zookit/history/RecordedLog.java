@@ -149,7 +149,7 @@ final class RecordedLog implements AutoCloseable {
         snapshot(zxid);
     }
 
-    /** Stores the current tree under a zxid, and starts a new log file. An earlier zxid makes the snapshot fuzzy. */
+    /** Stores the current tree under a zxid, and starts a new log file. An earlier zxid makes a fuzzy snapshot without a digest. */
     void snapshot(long name) {
         storage.log().sync();
         storage.log().roll();
@@ -157,7 +157,7 @@ final class RecordedLog implements AutoCloseable {
         try (SnapshotWriter writer = storage.snapshots().write(name)) {
             nodes().forEach((path, node) -> writer.node(
                     path, node.data() == null ? null : ByteBuffer.wrap(node.data()), node.acl(), node.stat()));
-            writer.end(null);
+            writer.end(name == zxid ? tree.digest() : null);
         }
     }
 
