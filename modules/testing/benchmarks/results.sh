@@ -26,6 +26,11 @@ columns() {
   cut -d'|' -f"1,$(for column in "$@"; do printf '%s,' $((column + 1)); done)20-" | sed '/./s/$/|/'
 }
 
+# The main tables already compare the CPU time.
+without_cpu_time() {
+  sed '/^|  | CPU /d'
+}
+
 # Joins the tables of both storage engines, and the four latencies of a workload.
 latency() {
   ./compare.sh --latency --seconds 30 --warm-up 20 | tee >(cat >&2) | awk -F ' *[|] *' '
@@ -73,20 +78,28 @@ measure() {
       ./compare.sh --all --servers zookit,apache,apache-netty \
         --only get-100@3,set-100@3,set-100-1x1@3,sessions@3,curator-lock@3,cold-set-100@3,failover@3,restart@3
       ;;
-    java-clients) ./compare.sh --all --servers zookit,apache --only curator-cache@3,shared-session@3,zookit-session@3 ;;
-    tls) ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 ;;
+    java-clients) ./compare.sh --all --servers zookit,apache --only curator-cache@3,shared-session@3,zookit-session@3 | without_cpu_time ;;
+    tls)
+      ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 |
+        without_cpu_time
+      ;;
     delays) ./compare.sh --delays | sed -E '/achieved (packet delay|fsync)/,+1d' ;;
     one-server) ./compare.sh --all --only get-100,set-100,watches,discovery ;;
-    large-values) ./compare.sh --all --servers zookit,apache --warm-up 8 --only set-100k-4x4,get-100k-4x4,set-900k-4x2,get-900k-4x2 | columns 1 2 5 ;;
+    large-values)
+      ./compare.sh --all --servers zookit,apache --warm-up 8 --only set-100k-4x4,get-100k-4x4,set-900k-4x2,get-900k-4x2 |
+        columns 1 2 5 | without_cpu_time
+      ;;
     lone-requests) ./compare.sh --all --servers zookit,apache --only cold-paused-get,cold-paused-set ;;
-    digest-acls) ./compare.sh --all --servers zookit,apache --only get-100,digest-100 | columns 1 2 5 ;;
-    migrated-members) ./compare.sh --all --servers zookit-files,zookit --only set-100@3,set-100-1x1@3 | columns 1 2 5 ;;
+    digest-acls) ./compare.sh --all --servers zookit,apache --only get-100,digest-100 | columns 1 2 5 | without_cpu_time ;;
+    migrated-members) ./compare.sh --all --servers zookit-files,zookit --only set-100@3,set-100-1x1@3 | columns 1 2 5 | without_cpu_time ;;
     frozen-leader) ./compare.sh --freeze --rounds 3 | grep '^|' | columns 1 3 ;;
     footprint) ./compare.sh --footprint --rounds 2 --seconds 30 | columns 1 2 3 4 5 6 ;;
-    large-trees) ./compare.sh --large --znodes 5000000 --java -Xmx4g --servers zookit,apache --only restart:1,heap:1,crash:1 --seconds 10 ;;
+    large-trees)
+      ./compare.sh --large --znodes 5000000 --java -Xmx4g --servers zookit,apache --only restart:1,heap:1,crash:1 --seconds 10 | without_cpu_time
+      ;;
     tools) ./compare.sh --tools --servers zookit --znodes 200000 ;;
     test-server) ./test-server.sh ;;
-    etcd) ./compare.sh --etcd --servers zookit | columns 1 2 4 5 ;;
+    etcd) ./compare.sh --etcd --servers zookit | columns 1 2 4 5 | without_cpu_time ;;
     gateway) ./compare.sh --all --servers zookit+gateway,zookit,apache --only get-100@3,set-100@3 | columns 1 2 6 7 ;;
     *) "$1" ;;
   esac
