@@ -150,7 +150,9 @@ class ShadowIT {
                         .with(keys.linesForMembers(keys.issue("member")))
                         .started(login, "-Dzookeeper.fips-mode=false")
                         .startAll();
+                Client client = ensemble.client();
                 Shadow shadow = new Shadow(directory)) {
+            create(client, "/above-the-data-limit", "x".repeat(900_000));
             Path file = ensemble.member(1).configuration();
             Path environment = file.resolveSibling("java.env");
             Files.writeString(environment, "exit 1\n");
@@ -161,7 +163,7 @@ class ShadowIT {
                     Files.createDirectories(directory.resolve("bin")).resolve("java"));
             assertTrue(java.toFile().setExecutable(true));
             Files.writeString(
-                    environment, "JAVA_HOME='" + directory + "'\nSERVER_JVMFLAGS='-Xms64g -Xmx1k " + login + "'\n");
+                    environment, "JAVA_HOME='" + directory + "'\nSERVER_JVMFLAGS='-Xms64g -Xmx1m " + login + "'\n");
             Files.writeString(file, "authProvider.1=com.example.Tokens\n", StandardOpenOption.APPEND);
             shadow.start(file).expect(0, "leader.closeSocketAsync");
             shadow.run("report").expect(1, "com.example.Tokens", "Increase the heap", "NOT_READY");
