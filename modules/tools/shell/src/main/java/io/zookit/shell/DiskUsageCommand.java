@@ -31,7 +31,7 @@ final class DiskUsageCommand extends ExtendedCommand {
     int largest;
 
     /** The heap for the totals. Beyond it, the smallest subtrees are omitted. */
-    long heapBytesMax = Runtime.getRuntime().maxMemory() / 2;
+    long heapBytesMax = heapForTotals(Runtime.getRuntime().maxMemory());
 
     private long unreadable;
     private long omitted;
@@ -109,6 +109,11 @@ final class DiskUsageCommand extends ExtendedCommand {
                         .thenComparingLong(sum -> -sum.bytes)
                         .thenComparing(sum -> sum.path))
                 .forEach(sum -> print(shell, sum.path, sum.bytes, sum.znodes));
+    }
+
+    /** Leaves room for the pages of the walk, and for garbage. */
+    private static long heapForTotals(long heapBytes) {
+        return Math.max(heapBytes / 2, heapBytes - heapBytes / 16 - (8 << 20));
     }
 
     private static long heapBytes(String path) {
