@@ -7,11 +7,12 @@ import java.util.stream.Stream;
 /** Why a leader or an observer master lets a connected server wait without data. Both servers log the explanation, and {@code status} shows it. */
 public enum AdmissionRefusal {
     UNLISTED(
-            "it lacks the ensemble's secret, and no member lists its id. To admit it, run zkTool.sh member add, or add its server.N entry to"
-                    + " zoo.cfg on the members and run zkTool.sh reload. A shadow needs quorum.verifyMembers=false on the members"),
+            "it lacks the ensemble's secret, and no member lists its id. To admit it, run zkTool.sh member add. Without reconfigEnabled, add its"
+                    + " server.N entry to zoo.cfg on the members instead, and run zkTool.sh reload. A shadow needs quorum.verifyMembers=false on the members"),
     UNREACHABLE(
             "it lacks the ensemble's secret, and has received no challenge at the election address that is listed for its id. To admit it,"
-                    + " make that port reachable, or correct its server.N entry in zoo.cfg on the members and run zkTool.sh reload"),
+                    + " make that port reachable, or correct its entry with zkTool.sh member add --replace. Without reconfigEnabled, correct"
+                    + " it in zoo.cfg on the members instead, and run zkTool.sh reload"),
     UNSUPPORTED(
             "it runs Apache ZooKeeper or a release before 2.1.0, and cannot prove its membership. To admit it, upgrade it, or set"
                     + " quorum.verifyMembers=false on the members and run zkTool.sh reload");

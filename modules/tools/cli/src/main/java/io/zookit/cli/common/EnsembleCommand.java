@@ -2,6 +2,8 @@ package io.zookit.cli.common;
 
 import io.zookit.health.EnsembleStatus;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 
@@ -76,8 +78,13 @@ public abstract class EnsembleCommand extends ToolCommand {
                         status.config() == null ? describe(status) : "Server " + id + " is not a member."));
     }
 
-    /** Returns the summary and the problems of a status as one paragraph. */
+    /** Returns the summary, the problems and the refused servers of a status as one paragraph. */
     public static String describe(EnsembleStatus status) {
-        return (status.summary() + " " + String.join(" ", status.problems())).strip();
+        List<String> sentences = new ArrayList<>(List.of(status.summary()));
+        sentences.addAll(status.problems());
+        status.outsiders().stream()
+                .filter(outsider -> !outsider.refusal().isEmpty())
+                .forEach(outsider -> sentences.add(outsider.text()));
+        return String.join(" ", sentences).strip();
     }
 }

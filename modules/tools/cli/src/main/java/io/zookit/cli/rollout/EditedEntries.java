@@ -196,7 +196,7 @@ record EditedEntries(
                     : new Obstacle(
                             problem + "restart server " + source
                                     + " with its previous entries, so that they can join, and start them."
-                                    + " Once they serve, edit its entries again.",
+                                    + " Once they serve or wait for admission, edit its entries again.",
                             union(next, Set.of(source)));
         } else if (pending.contains(id(leader)) && !canElect(_ -> true, id -> next.contains(id) || isApplied(id))) {
             List<Long> omitted = edited.servers().keySet().stream()

@@ -316,6 +316,18 @@ class RollingRestartTest {
     }
 
     @Test
+    void aTimeoutNamesTheRefusalOfARolledBackMember() {
+        command(id -> {
+            members.start(id);
+            members.server(id).state = MemberState.LEADERLESS;
+            members.server(1).report = "outsider." + id + "=unsupported";
+        });
+        assertFalse(roll());
+        assertActions("drain 2, restart zk2");
+        assertPrinted("set quorum.verifyMembers=false on the members");
+    }
+
+    @Test
     void aMemberThatCannotJoinWithoutTheNewVotersMustReturnFirst() {
         members.edit("1 2 3 4 5");
         members.stop(4);
