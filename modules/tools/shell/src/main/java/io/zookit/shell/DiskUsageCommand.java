@@ -117,7 +117,8 @@ final class DiskUsageCommand extends ExtendedCommand {
     }
 
     private static long heapBytes(String path) {
-        return (long) ZNODE_BYTES + path.length();
+        long bytesPerChar = path.chars().allMatch(each -> each <= 0xff) ? 1 : 2;
+        return ZNODE_BYTES + bytesPerChar * path.length();
     }
 
     private void printLargest(Shell shell, SubtreeWalk walk) {
