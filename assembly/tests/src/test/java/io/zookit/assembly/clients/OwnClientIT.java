@@ -47,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class OwnClientIT {
 
     /** An application may list its jars by hand, so only the features that need further jars may load them. */
     @Test
+    @Tag("premerge")
     void basicRequestsNeedNeitherRelayNorSubtree() throws Exception {
         Path program = Files.writeString(directory.resolve("Program.java"), """
                 import io.zookit.client.*;

@@ -1,7 +1,7 @@
 package io.zookit.client;
 
-import io.zookit.relay.RetainedCredentials;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.RetainedCredentials;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

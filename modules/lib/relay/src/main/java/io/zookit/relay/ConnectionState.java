@@ -6,6 +6,7 @@ import io.zookit.relay.Request.Kind;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
+import io.zookit.wire.RetainedCredentials;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.util.ArrayDeque;

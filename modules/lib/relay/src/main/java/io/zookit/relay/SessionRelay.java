@@ -7,6 +7,7 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayConnect.ForwardedClient;
 import io.zookit.wire.RelayNotice;
+import io.zookit.wire.RetainedCredentials;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.util.Objects;

@@ -10,6 +10,7 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.KeeperOpCodes;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice.Kind;
+import io.zookit.wire.RetainedCredentials;
 import io.zookit.wire.Xid;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.model.OpCode;
+import io.zookit.wire.RetainedCredentials;
 import io.zookit.wire.Xid;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.zookit.gateway;
 
-import io.zookit.relay.RetainedCredentials;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.ConnectionHandler;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.spi.transport.Transport;
+import io.zookit.wire.RetainedCredentials;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

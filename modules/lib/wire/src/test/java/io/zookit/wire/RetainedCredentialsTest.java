@@ -1,4 +1,4 @@
-package io.zookit.relay;
+package io.zookit.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

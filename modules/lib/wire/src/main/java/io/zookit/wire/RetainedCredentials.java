@@ -1,6 +1,5 @@
-package io.zookit.relay;
+package io.zookit.wire;
 
-import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
