@@ -56,6 +56,7 @@ class SecureCommandLineIT {
             "ssl.trustStore.location=" + secret,
             "admin.serverPort=" + admin,
             "admin.forceHttps=true",
+            "admin.needClientAuth=true",
             "ssl.quorum.keyStore.location=" + secret,
             "ssl.quorum.trustStore.location=" + secret
         };
