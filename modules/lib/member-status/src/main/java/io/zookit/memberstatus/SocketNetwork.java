@@ -115,7 +115,7 @@ public final class SocketNetwork implements Network {
 
     private String request(InetSocketAddress server, String name, String command) throws ProbeException {
         ByteArrayOutputStream response = new ByteArrayOutputStream();
-        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
+        try (Socket plain = tls == null ? new Socket(Proxy.NO_PROXY) : new ProbeSocket()) {
             connect(plain, server);
             plain.setSoTimeout(timeoutMillis);
             read(FourLetterClient.request(plain, name, command, tls), response);
