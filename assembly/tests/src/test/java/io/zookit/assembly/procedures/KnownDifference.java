@@ -1,7 +1,9 @@
 package io.zookit.assembly.procedures;
 
 import io.zookit.wire.WaitReason;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** An intended difference from ZooKeeper. The page "Compatibility" lists each. */
 enum KnownDifference {
@@ -23,6 +25,17 @@ enum KnownDifference {
                     && !Voter.isQuorum(remaining, deployment.previousVoters())
                     && actual.serving().isEmpty()
                     && deployment.anyWaitsFor(WaitReason.NO_PREVIOUS_QUORUM);
+        }
+    },
+
+    UNLISTED_SERVER_WAITS {
+        @Override
+        boolean explains(Observation reference, Observation actual, Deployment deployment) throws Exception {
+            Set<Integer> listed = new TreeSet<>(reference.serving());
+            listed.removeIf(id -> !actual.voters().containsKey(id)
+                    && deployment.host(id).waitReason().equals(Optional.of(WaitReason.NOT_ADMITTED)));
+            return !listed.equals(reference.serving())
+                    && deployment.observe(listed).healthy();
         }
     },
 

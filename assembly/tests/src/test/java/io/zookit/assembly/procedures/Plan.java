@@ -47,6 +47,7 @@ final class Plan {
         differences.addAll(ofStep);
         if (configured.reconfigEnabled()) {
             differences.add(KnownDifference.EDIT_NEEDS_THE_OLD_QUORUM);
+            differences.add(KnownDifference.UNLISTED_SERVER_WAITS);
         }
 
         // If these start first, they continue their old data. ZooKeeper then loses the later writes.
