@@ -4,16 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.ConnectionHandler;
 import io.zookit.spi.transport.Transport;
+import io.zookit.tck.PluginUnderTest;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,25 @@ class PartialRequestsTest {
                     small.getOutputStream().write(new byte[REQUEST_BYTES]);
                     assertEquals(ANSWER, small.getInputStream().read());
                 }
+            }
+        }
+    }
+
+    /** The buffers are on the heap, so a low limit of the direct memory does not matter. */
+    @Test
+    void theDefaultLimitHoldsAllThatThePipelineAdmits() throws IOException {
+        int heapBytes = 64 << 20;
+        int admittedBytes = (int) MemoryBudget.of(heapBytes).inputBufferBytes();
+        SelectorSettings defaults = SelectorSettings.read(
+                PluginUnderTest.settings(SelectorSettings.DECLARED, Map.of()), new MemoryBudget(heapBytes, 1 << 20));
+        try (Transport transport = new SelectorTransport(defaults, Thread::new)) {
+            InetSocketAddress address = transport.start(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                    -1,
+                    new Answering(admittedBytes, () -> {}));
+            try (Socket client = connect(address)) {
+                client.getOutputStream().write(new byte[admittedBytes]);
+                assertEquals(ANSWER, client.getInputStream().read());
             }
         }
     }
