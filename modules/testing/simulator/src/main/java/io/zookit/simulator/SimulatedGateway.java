@@ -93,8 +93,14 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     }
 
     private void planMove(@Nullable SimulatedServer target) {
-        hasPlannedMove |= relay.isMovable();
+        // The session may become movable while the relay waits for the outstanding responses.
+        boolean wasMoving = isMoving();
         relay.move(target, now());
+        hasPlannedMove |= !wasMoving && isMoving();
+    }
+
+    private boolean isMoving() {
+        return relay.pauseMillis(Long.MAX_VALUE) > 0;
     }
 
     /** Makes the session unmovable. */
@@ -361,7 +367,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
         private void pass(byte[] frame) {
             RelayNotice.Kind notice = noticeKind(frame);
-            hasPlannedMove &= !relay.isMovable();
+            hasPlannedMove &= isMoving();
             if (untrusted && notice == null) {
                 throw GatewayScenario.violation(number, "is not trusted, but has forwarded its client");
             }
