@@ -108,8 +108,15 @@ final class StepExecutor {
                     CREATE_INITIALIZE,
                     RESYNC,
                     FORCE_QUORUM,
-                    REPLACE_MEMBERSHIP,
-                    ADD_MEMBER -> onEach(ids, host -> run(host, step.command()));
+                    REPLACE_MEMBERSHIP -> onEach(ids, host -> run(host, step.command()));
+            case ADD_MEMBER ->
+                onEach(
+                        ids,
+                        host -> run(
+                                host,
+                                step.command().stream()
+                                        .map(this::withClientPort)
+                                        .toList()));
         };
     }
 
@@ -175,6 +182,19 @@ final class StepExecutor {
     /** Completes a server line whose address the plan leaves to the operator. */
     private String withAddress(String line) {
         return WITHHELD_ADDRESS.matcher(line).replaceAll(found -> "$1" + addresses.get(found.group(1)));
+    }
+
+    /** Appends the client port of the intended entry to a server line that the plan leaves to the operator. */
+    private String withClientPort(String argument) {
+        Matcher withheld = WITHHELD_ADDRESS.matcher(argument);
+        if (!withheld.find()) {
+            return argument;
+        }
+        return deployment.serverLines(intended).stream()
+                .filter(line -> line.startsWith(withheld.group(1)) && line.contains(";"))
+                .map(line -> argument + line.substring(line.indexOf(';')))
+                .findFirst()
+                .orElse(argument);
     }
 
     private static void raiseInitLimit(Host host) throws IOException {
