@@ -66,7 +66,22 @@ public final class FaultRun implements AutoCloseable {
     /** Starts the members and the clients. */
     public void start() throws Exception {
         startMembers();
+        if (schedule.has(Fault.Kind::damagesAFile)) {
+            electLeaderWithData();
+        }
         startClients();
+    }
+
+    /** ZooKeeper reports only the zxid with which it was elected, so its first leader looks as if it had lost its data. A repair would wait. */
+    private void electLeaderWithData() throws Exception {
+        Member leader = ensemble.awaitLeader();
+        if (leader.kind() == Member.Kind.APACHE) {
+            Client.connect(leader.connectString(), Ledger.SESSION_TIMEOUT_MILLIS)
+                    .close();
+            leader.kill();
+            leader.startAgain();
+            ensemble.awaitAll();
+        }
     }
 
     /** Executes the steps of the schedule, and returns the disruption of each. */
