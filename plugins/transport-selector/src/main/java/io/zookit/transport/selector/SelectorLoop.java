@@ -299,7 +299,7 @@ final class SelectorLoop implements Executor {
         if (key.attachment() instanceof SelectorConnection connection) {
             // A connection that the pipeline pauses keeps what was read from it.
             boolean allowsLargeRead =
-                    keptBytes < settings.partialRequestBytes() / 16 || connection.keptBytes() > RECEIVE_BYTES;
+                    keptBytes < settings.partialRequestBytes() / 8 || connection.keptBytes() > RECEIVE_BYTES;
             connection.ready(receiveBuffer.clear().limit(allowsLargeRead ? RECEIVE_BYTES : SMALL_RECEIVE_BYTES));
             enforceInputBudget();
         } else if (listening != null) {

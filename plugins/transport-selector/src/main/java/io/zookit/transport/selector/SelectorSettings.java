@@ -21,15 +21,14 @@ record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis, long part
                     "partialRequestBytes",
                     "0",
                     "The total size of partially received requests above which the connection with the most"
-                            + " is closed; 0 means half of the heap."));
+                            + " is closed; 0 means a quarter of the heap."));
 
     static SelectorSettings read(Settings settings, MemoryBudget memory) {
         long partial = settings.number("partialRequestBytes", 0, Long.MAX_VALUE);
-        // The pipeline limits the received bytes. The default must hold all that it admits, in buffers that are up to
-        // 50% larger.
+        // The buffers are on the heap, so a lower limit of the direct memory does not apply.
         return new SelectorSettings(
                 settings.flag("tcpKeepAlive"),
                 settings.number("closeTimeoutMillis", 0, 3_600_000),
-                partial == 0 ? memory.heapBytes() / 2 : partial);
+                partial == 0 ? MemoryBudget.of(memory.heapBytes()).inputBufferBytes() : partial);
     }
 }

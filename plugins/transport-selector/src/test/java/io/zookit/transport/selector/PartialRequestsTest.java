@@ -47,13 +47,14 @@ class PartialRequestsTest {
         }
     }
 
-    /** The buffers are on the heap, so a low limit of the direct memory does not matter. */
+    /** A higher limit would not protect a small heap that is full of data. */
     @Test
-    void theDefaultLimitHoldsAllThatThePipelineAdmits() throws IOException {
+    void theDefaultLimitIsAQuarterOfTheHeapEvenWithLittleDirectMemory() throws IOException {
         int heapBytes = 64 << 20;
-        int admittedBytes = (int) MemoryBudget.of(heapBytes).inputBufferBytes();
+        int admittedBytes = heapBytes / 4;
         SelectorSettings defaults = SelectorSettings.read(
                 PluginUnderTest.settings(SelectorSettings.DECLARED, Map.of()), new MemoryBudget(heapBytes, 1 << 20));
+        assertEquals(admittedBytes, defaults.partialRequestBytes());
         try (Transport transport = new SelectorTransport(defaults, Thread::new)) {
             InetSocketAddress address = transport.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
