@@ -328,6 +328,32 @@ class SetupScriptIT {
     }
 
     @Test
+    void theNewCaIssuesNothingWhileAMemberHasFailedToLoadIt() throws Exception {
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory).with(SecureEnsemble.NO_HEARTBEAT_TIMEOUT)) {
+            ensemble.shell("zkSetup.sh ensemble --in-place " + SecureEnsemble.HOSTS)
+                    .expect(0);
+            SecureEnsemble.IDS.forEach(ensemble::start);
+            ensemble.await(OPERATOR + "zkTool.sh status", 0, "HEALTHY");
+            ensemble.shell("""
+                            mkdir copy; cp -R ensemble copy; (cd copy; zkSetup.sh replace-ca trust)
+                            for id in 1 2; do cp {copy/,}ensemble/server-$id/conf/tls/ca.crt; done
+                            echo truncated > ensemble/server-3/conf/tls/ca.crt
+                            """).expect(0);
+            ensemble.server(1).awaitLine("Reloaded the TLS files");
+            ensemble.server(2).awaitLine("Reloaded the TLS files");
+            Waiting.until(
+                    () -> ensemble.shell(OPERATOR + "zkTool.sh status").text().contains("has a certificate problem"),
+                    ensemble.server(3)::text);
+
+            ensemble.shell("cd copy; zkSetup.sh replace-ca issue")
+                    .expect(1, "Note on server 3", "install ca.crt on every member");
+
+            ensemble.shell("cp {copy/,}ensemble/server-3/conf/tls/ca.crt").expect(0);
+            ensemble.await("cd copy; zkSetup.sh replace-ca issue", 0, "replace-ca retire");
+        }
+    }
+
+    @Test
     void theOldCaIsNotRetiredWhileAMemberUsesIt() throws Exception {
         try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
             ensemble.shell("zkSetup.sh ensemble --in-place zk1.example.test; zkSetup.sh replace-ca trust")

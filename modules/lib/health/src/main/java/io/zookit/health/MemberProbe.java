@@ -68,8 +68,8 @@ final class MemberProbe {
         if (id == null || address == null || !(seen.mayServeOthers() || (inMember && withholds))) {
             return seen;
         }
-        // Of the reasons for a failed probe, only a revoked certificate still matters once the status is known.
-        String detail = seen.certificateFault() == CertificateFault.REVOKED ? seen.detail() : null;
+        // A member need not be able to probe the others. For a tool, the failure shows what the member's clients get.
+        String detail = !inMember || seen.certificateFault() == CertificateFault.REVOKED ? seen.detail() : null;
         return lookup.relayed(id)
                 .map(report -> Observation.of(address, report, detail).withFault(seen.certificateFault()))
                 .orElse(seen);

@@ -633,6 +633,33 @@ class StatusCollectorTest {
     }
 
     @Test
+    void aRelayedStatusDoesNotHideThatTheMemberRejectsTheTool() throws InterruptedException {
+        String alert = "TLS failed: Received fatal alert: unknown_ca";
+        addHealthyEnsemble();
+        network.servers.put("zk3:2181", _ -> {
+            throw new ProbeException(Kind.REJECTED, alert);
+        });
+        MembershipLookup lookup = new MembershipLookup() {
+            @Override
+            public Optional<Identity> identify(Endpoint server) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Optional<MemberStatus> relayed(long serverId) {
+                return Optional.of(serving(serverId, "follower").build());
+            }
+        };
+        StatusCollector relaying = new StatusCollector(network, lookup, Thread::new, () -> 7);
+
+        EnsembleStatus ofTool = relaying.collect(Endpoint.parseAll("zk1"));
+        assertEquals(alert, ofTool.members().getLast().detail());
+
+        EnsembleStatus ofMember = relaying.collect(Endpoint.of("zk1"), serving(1, "follower")::build);
+        assertNull(ofMember.members().getLast().detail());
+    }
+
+    @Test
     void settingsThatDifferAreAProblemEvenIfTheirNamesAreWithheld() throws InterruptedException {
         addHealthyEnsemble();
         MembResponse details = serving(3, "follower").set("differing_settings", "skipACL (server 1)");
