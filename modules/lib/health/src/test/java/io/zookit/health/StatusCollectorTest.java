@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -606,11 +607,7 @@ class StatusCollectorTest {
                         .health());
     }
 
-    @Test
-    void onlyAMemberRequestsWithheldDetailsThroughTheOthers() throws InterruptedException {
-        addHealthyEnsemble();
-        addZookit("zk3:2181", restricted(3, "follower"));
-        Set<Long> requested = ConcurrentHashMap.newKeySet();
+    private StatusCollector relaying(LongFunction<Optional<MemberStatus>> statuses) {
         MembershipLookup lookup = new MembershipLookup() {
             @Override
             public Optional<Identity> identify(Endpoint server) {
@@ -619,11 +616,21 @@ class StatusCollectorTest {
 
             @Override
             public Optional<MemberStatus> relayed(long serverId) {
-                requested.add(serverId);
-                return Optional.empty();
+                return statuses.apply(serverId);
             }
         };
-        StatusCollector relaying = new StatusCollector(network, lookup, Thread::new, () -> 7);
+        return new StatusCollector(network, lookup, Thread::new, () -> 7);
+    }
+
+    @Test
+    void onlyAMemberRequestsWithheldDetailsThroughTheOthers() throws InterruptedException {
+        addHealthyEnsemble();
+        addZookit("zk3:2181", restricted(3, "follower"));
+        Set<Long> requested = ConcurrentHashMap.newKeySet();
+        StatusCollector relaying = relaying(serverId -> {
+            requested.add(serverId);
+            return Optional.empty();
+        });
 
         relaying.collect(Endpoint.parseAll("zk1"));
         assertEquals(Set.of(), requested);
@@ -639,18 +646,8 @@ class StatusCollectorTest {
         network.servers.put("zk3:2181", _ -> {
             throw new ProbeException(Kind.REJECTED, alert);
         });
-        MembershipLookup lookup = new MembershipLookup() {
-            @Override
-            public Optional<Identity> identify(Endpoint server) {
-                return Optional.empty();
-            }
-
-            @Override
-            public Optional<MemberStatus> relayed(long serverId) {
-                return Optional.of(serving(serverId, "follower").build());
-            }
-        };
-        StatusCollector relaying = new StatusCollector(network, lookup, Thread::new, () -> 7);
+        StatusCollector relaying =
+                relaying(serverId -> Optional.of(serving(serverId, "follower").build()));
 
         EnsembleStatus ofTool = relaying.collect(Endpoint.parseAll("zk1"));
         assertEquals(alert, ofTool.members().getLast().detail());
