@@ -103,13 +103,14 @@ class PostgresIT {
     }
 
     private Running launch(Path configuration) {
-        return own(Running.start(
+        return own(zkServer("start-foreground", configuration));
+    }
+
+    private static Running zkServer(String command, Path configuration) {
+        return Running.start(
                 configuration.getParent(),
                 Map.of(),
-                List.of(
-                        kit.directory().resolve("bin/zkServer.sh").toString(),
-                        "start-foreground",
-                        configuration.toString())));
+                List.of(kit.directory().resolve("bin/zkServer.sh").toString(), command, configuration.toString()));
     }
 
     private static int probe(int port, String path) throws Exception {
@@ -160,13 +161,18 @@ class PostgresIT {
         Member first = server("a", lines(database.port()));
         int port = Ports.free();
         int admin = Ports.free();
-        Running second =
-                launch(ZooCfg.write(directory.resolve("b"), port, lines(database.port(), "admin.serverPort=" + admin)));
+        Path configuration =
+                ZooCfg.write(directory.resolve("b"), port, lines(database.port(), "admin.serverPort=" + admin));
+        Running second = launch(configuration);
         second.awaitLine(WAITING);
         Waiting.until(() -> isAlive(port), second::text);
         assertEquals(200, probe(admin, "/livez"));
         assertEquals(503, probe(admin, "/readyz"));
         tool("status", "--server", first.connectString() + ",127.0.0.1:" + port).expect(0, "a standby takes over");
+        try (Running status = zkServer("status", configuration)) {
+            assertEquals(1, status.exitCode(), status::text);
+            assertTrue(status.text().contains("not currently serving requests: standby"), status::text);
+        }
 
         // A frozen process still accepts connections, on which a client would wait for half of its session timeout.
         Link link = own(Link.to(first.clientPort()));

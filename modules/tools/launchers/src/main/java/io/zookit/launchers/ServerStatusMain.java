@@ -50,7 +50,7 @@ public final class ServerStatusMain {
             mode = response.mode();
             if (mode == null) {
                 System.err.println("The server is running, and responds: "
-                        + Escapes.controls(response.text().strip()));
+                        + Escapes.controls(response.text().strip().replace("\n", ": ")));
             }
         } catch (ProbeException | IllegalArgumentException failure) {
             System.err.println("No response from " + server + ": " + failure.getMessage());
