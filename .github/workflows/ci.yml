@@ -43,7 +43,7 @@ jobs:
     name: ${{ matrix.part || 'premerge' }}
     needs: plan
     runs-on: ubuntu-26.04
-    timeout-minutes: ${{ inputs.release && 120 || 60 }}
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
