@@ -89,8 +89,12 @@ is_from_current_ca() {
   [ "$(field -issuer "$1")" = "$(field -subject "$ca/ca.crt")" ]
 }
 
+is_certificate() {
+  field -serial "$1" > /dev/null 2>&1
+}
+
 is_revoked() {
-  grep -qsw "$(field -serial "$1")" "$ca/index.txt"
+  is_certificate "$1" && grep -qsw "$(field -serial "$1")" "$ca/index.txt"
 }
 
 # Arguments: a name, one of its certificates.
@@ -520,6 +524,8 @@ renew() {
     file="$(tls_directory "$name")/tls.crt"
     if ! matches "$name" "$name_form" || [ ! -e "$file" ]; then
       skip "$directory has no certificate for $name. Specify the name of a directory in it, such as operator or server-1."
+    elif ! is_certificate "$file"; then
+      skip "$file $damage_advice"
     elif is_own "$name" "$file"; then
       renew_certificate "$name"
     else
@@ -558,7 +564,7 @@ revoke() {
     if matches "$name" "$name_form" && [[ -e "$file" || -d "$ca/issued/$name" ]]; then
       files=("$ca/issued/$name"/*.crt)
       [[ ! -e "$file" || -e "$(record_path "$name" "$file")" ]] || files+=("$file")
-    elif [ -f "$name" ] && field -serial "$name" > /dev/null 2>&1; then
+    elif [ -f "$name" ] && is_certificate "$name"; then
       files=("$name" "$ca"/issued/*/"$(key_id "$name")".*.crt)
     else
       skip "$directory has no certificate for $name. Specify the name of a directory in it, or a certificate's PEM file."
@@ -611,6 +617,7 @@ retire_other_cas() {
   require_ca
   [ ! -e "$ca/next" ] || fail 1 "The new CA has issued no certificates. Run \"zkSetup.sh replace-ca issue\" first."
   for file in "$directory"/*/{conf/tls/,}tls.crt; do
+    is_certificate "$file" || fail 1 "$file $damage_advice"
     is_from_current_ca "$file" || is_revoked "$file" || fail 1 "$file is from another CA, and would be refused. Renew it, or delete its directory."
   done
   # The others would refuse a member that still presents its old certificate.
@@ -626,6 +633,7 @@ retire_other_cas() {
 
 name_form='[A-Za-z0-9][A-Za-z0-9._-]{0,63}'
 own_ca_advice='If you use another CA, request the certificate there; see "Use your own CA" in docs/operate/certificates.md.'
+damage_advice="is not a readable certificate. Restore it from its host, or from the copy in ca/issued."
 own_list_advice="Install that CA's revocation list as ca.crl on each member and client, or remove the CA from ca.crt."
 directory=ensemble in_place="" output="" changed="" exit_code=0 words=()
 while [ $# -gt 0 ]; do

@@ -318,6 +318,26 @@ class SetupScriptIT {
         verify("ensemble/operator").expect(0);
     }
 
+    /** The empty serial number of a truncated certificate would match any entry of the revocation list. */
+    @Test
+    @Tag("premerge")
+    void aTruncatedCertificateIsNamedAsTheCause() throws Exception {
+        String file = "ensemble/server-1/conf/tls/tls.crt";
+        String cause = "server-1/conf/tls/tls.crt is not a readable certificate";
+        shell("zkSetup.sh ensemble localhost; echo ZK_SERVER=localhost:" + Ports.free()
+                        + " >> ensemble/operator/env.sh")
+                .expect(0);
+        shell("zkSetup.sh revoke operator; zkSetup.sh renew operator; truncate -s 300 " + file)
+                .expect(0);
+
+        shell("zkSetup.sh renew").expect(1, cause);
+        shell("zkSetup.sh renew server-1").expect(1, cause);
+        shell("zkSetup.sh replace-ca retire").expect(1, cause);
+
+        shell("cp ensemble/ca/issued/server-1/*.crt " + file + "; zkSetup.sh renew")
+                .expect(0, "server-1");
+    }
+
     @Test
     @Tag("premerge")
     void theMetricsEndpointNeedsItsPlugin() throws Exception {
